@@ -2,10 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <boost/algorithm/string/trim.hpp>
 #include <csignal>
 #include <filesystem>
 
 #include "base/atomic_file.h"
+#include "base/escape.h"
 #include "cli/files/scenario_source.h"
 #include "cli/files/system_files.h"
 #include "cli/studio/answers.h"
@@ -26,6 +28,14 @@ sigset_t block_ending_signals() {
   return signals;
 }
 
+// The same however the path is spelt.
+std::string origin_of(const std::string& imported, const Io& io) {
+  std::error_code ignored;
+  const std::string path = std::filesystem::proximate(imported, ignored);
+  return boost::trim_right_copy(
+      fmt::format("{} {}", escape_line(path), repository_flags(repository_options(io))));
+}
+
 }  // namespace
 
 Exit studio(const StudioArguments& arguments, const Io& io) {
@@ -37,7 +47,8 @@ Exit studio(const StudioArguments& arguments, const Io& io) {
     const LoadResult loaded = imported.load({});
     if (!loaded.errors.empty()) return fail(io, loaded.errors.front());
     // Docker would prefer a new compose.yaml to compose.yml.
-    source = new_studio_source(loaded.scenario.scenario() + "-draft", imported.draft());
+    source =
+        draft_source(loaded.scenario.scenario(), imported.draft(), origin_of(arguments.file, io));
   }
   const Result<v1::StudioFile> file = open_file(source);
   if (!file) return fail(io, file.error());

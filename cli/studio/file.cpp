@@ -6,6 +6,7 @@
 #include <cctype>
 
 #include "base/atomic_file.h"
+#include "base/escape.h"
 #include "base/hyphenated.h"
 #include "gameday/plan/sha256.h"
 #include "scenarios/loader/file_kinds.h"
@@ -22,16 +23,29 @@ bool is_missing(const fs::path& path) {
   return fs::status(path, ignored).type() == fs::file_type::not_found;
 }
 
-bool holds_scenario(const fs::path& path) {
+constexpr std::string_view kOriginLine = "# Imported from ";
+
+// Empty if the text names none.
+std::string_view origin_in(std::string_view text) {
+  return text.starts_with(kOriginLine) ? text.substr(0, text.find_first_of("\r\n")) : "";
+}
+
+bool continues(const fs::path& path, std::string_view start) {
   std::error_code ignored;
   if (!fs::is_regular_file(path, ignored)) return false;
   const Result<std::string> text = read_scenario_text(path);
-  return text && text->contains("scenario") && is_meant_as_scenario(*text);
+  if (!text || !text->contains("scenario") || !is_meant_as_scenario(*text)) return false;
+  return origin_in(*text).empty() || origin_in(*text) == origin_in(start);
+}
+
+// In valid UTF-8, so that it comes back from the page unchanged.
+std::string name_of(const StudioSource& source) {
+  return escape_line(source.path.filename().string());
 }
 
 v1::StudioFile studio_file(const StudioSource& source, std::string text) {
   v1::StudioFile file;
-  file.set_name(source.path.filename());
+  file.set_name(name_of(source));
   file.set_sha256(controller::sha256(text));
   file.set_text(std::move(text));
   return file;
@@ -61,10 +75,16 @@ StudioSource new_studio_source(const std::string& scenario, std::string text) {
   fs::path copy = scenario + ".yaml";
   std::error_code ignored;
   for (int number = 2; fs::exists(fs::symlink_status(copy, ignored)); ++number) {
-    if (holds_scenario(copy)) return {.path = copy};
+    if (continues(copy, text)) return {.path = copy};
     copy = fmt::format("{}-{}.yaml", scenario, number);
   }
   return {.path = copy, .built_in = std::move(text)};
+}
+
+StudioSource draft_source(const std::string& scenario, const std::string& draft,
+                          const std::string& origin) {
+  return new_studio_source(scenario + "-draft",
+                           fmt::format("{}{}\n{}", kOriginLine, origin, draft));
 }
 
 Status check_is_scenario(const fs::path& path, const std::string& text) {
@@ -89,6 +109,13 @@ Result<v1::StudioFile> open_file(const StudioSource& source) {
 Result<v1::StudioFile> save_file(const StudioSource& source, const v1::StudioFile& file,
                                  const std::string& last_saved) {
   const fs::path& path = source.path;
+  // An open page outlives its studio, and the next one on that port may have another file.
+  if (file.name() != name_of(source)) {
+    return Error{.code = Code::denied,
+                 .message = fmt::format("the studio now edits {}, so {} was not saved",
+                                        name_of(source), file.name()),
+                 .hint = "start it with that file again"};
+  }
   const bool exists = !is_missing(path);
   const Result<std::string> there = exists ? read_scenario_text(path) : std::string();
   if (!there) return there.error();

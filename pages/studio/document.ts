@@ -28,7 +28,7 @@ export class Document {
   async save(): Promise<void> {
     const text = this.text();
     try {
-      const saved = await save_file({ ...this.on_disk.value, text });
+      const saved = await save_file({ name: this.name, text, sha256: this.on_disk.value.sha256 });
       this.on_disk.value = { ...saved, text };
       this.has_conflict.value = false;
       this.message.value = '';

@@ -1,5 +1,6 @@
 // Only the page of the studio may ask it for something. Requests are written by hand, as no browser would let us.
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -90,5 +91,7 @@ test('saves nothing for anybody else', { skip }, async () => {
   const text = JSON.stringify({ name: 'first.yaml', text: 'gone', sha256: '' });
   assert.deepEqual(await send(request('POST', '/api/file', {}, text)), [403]);
   assert.deepEqual(await send(request('POST', '/api/file', { 'X-Chokepoint-Token': token }, text)), [409]);
+  const of_another_file = JSON.stringify({ name: 'other.yaml', text: 'gone', sha256: createHash('sha256').update(before_it).digest('hex') });
+  assert.deepEqual(await send(request('POST', '/api/file', { 'X-Chokepoint-Token': token }, of_another_file)), [403]);
   assert.equal(readFileSync(file, 'utf8'), before_it);
 });

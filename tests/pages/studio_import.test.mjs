@@ -114,6 +114,23 @@ test('the draft of a folder gets no name that Docker would prefer to its compose
   assert.deepEqual(readdirSync(project).sort(), ['compose-draft.yaml', 'compose.yml']);
 });
 
+test('a start continues with the draft of its own files, not with one of the same name', { skip }, async () => {
+  const directory = join(folder, 'two');
+  const opened = async (name) => {
+    const own = await serve(name, directory);
+    const file = await (await fetch(`${own.address}api/file`)).json().finally(own.stop);
+    writeFileSync(join(directory, file.name), file.text);
+    return file.name;
+  };
+  for (const name of ['a', 'b']) {
+    mkdirSync(join(directory, name), { recursive: true });
+    writeFileSync(join(directory, name, 'compose.yml'), COMPOSE);
+  }
+  assert.equal(await opened('a/compose.yml'), 'compose-draft.yaml');
+  assert.equal(await opened('b/compose.yml'), 'compose-draft-2.yaml');
+  assert.equal(await opened(join(directory, 'b/compose.yml')), 'compose-draft-2.yaml');
+});
+
 test('a save replaces whatever the studio has saved, but no file of another kind', { skip }, async (context) => {
   const path = join(folder, 'new.yaml');
   const tab = await open('new.yaml', context);
