@@ -25,7 +25,7 @@ export function Bar({ studio, document, designer }: BarProps) {
               key={variant}
               type="button"
               aria-pressed={variant === studio.variant.value}
-              onClick={() => studio.choose(variant)}
+              onClick={() => designer.show(variant)}
             >
               {variant || 'as it is'}
             </button>

@@ -17,8 +17,11 @@ export function Notices({ studio, document, designer }: NoticesProps) {
   const first = errors[0];
   const played = studio.played.value;
   const reload = async () => {
-    const text = await document.reload();
-    replace_text(view, text.replaceAll('\r\n', '\n'));
+    try {
+      replace_text(view, (await document.reload()).replaceAll('\r\n', '\n'));
+    } catch (error) {
+      document.message.value = (error as Error).message;
+    }
   };
   const go_to_first = () => {
     const line = view.state.doc.line(Math.min(Math.max(first!.line, 1), view.state.doc.lines));
@@ -55,7 +58,7 @@ export function Notices({ studio, document, designer }: NoticesProps) {
               <button type="button" onClick={() => void designer.in_turn(() => document.overwrite())}>
                 Save mine
               </button>
-              <button type="button" onClick={() => void reload()}>
+              <button type="button" onClick={() => void designer.in_turn(reload)}>
                 Load theirs
               </button>
             </>

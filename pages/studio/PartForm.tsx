@@ -1,19 +1,21 @@
 // The settings of the selected component, journey or zone. Their descriptions and defaults come from the schema.
 import { X } from 'lucide';
 import type { ComponentChildren, JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Scenario } from '../generated/schema.ts';
 import { contains } from '../map/graph.ts';
 import { Icon } from '../map/Icon.tsx';
 import { short_places } from '../text/names.ts';
-import { with_users } from './design_edits.ts';
+import { type Draft, with_users } from './design_edits.ts';
 import type { Designer } from './designer.ts';
 import { with_field, written_field } from './fields.ts';
+import { written_places } from './members.ts';
 import type { Part } from './parts.ts';
 import { deleted, renamed, without_call } from './references.ts';
 import type { Guide } from './schema/guide.ts';
 import { written_duration } from './schema/quantity.ts';
 import type { Studio } from './studio.ts';
+import { parse } from './yaml/tree.ts';
 
 interface FormProps {
   part: Part;
@@ -34,8 +36,10 @@ interface EntryProps {
 /** Shows what was typed until the text has it, or has refused it. */
 function Entry({ label, value, about, placeholder, enter }: EntryProps) {
   const [typed, type] = useState<string>();
+  const waiting = useRef(0); // entries that `value` does not show yet
   const commit = async (entered: string) => {
-    if (entered.trim() !== value) await enter(entered.trim());
+    if (waiting.current++ > 0 || entered.trim() !== value) await enter(entered.trim());
+    --waiting.current;
     type((now) => (now === entered ? undefined : now));
   };
   return (
@@ -49,7 +53,7 @@ function Entry({ label, value, about, placeholder, enter }: EntryProps) {
 const path_of = ({ section, name }: Part, field: string) => [section, name, ...field.split('.')];
 
 function set({ part, designer }: FormProps, field: string, value: string): Promise<boolean> {
-  return designer.edit({ name: `${part.name}-${field.split('.')[0].replace(/^in$/, 'zones')}`, write: (draft) => with_field(draft, path_of(part, field), value) });
+  return designer.edit({ name: `${part.name}-${field.split('.')[0]}`, of: part, write: (draft) => with_field(draft, path_of(part, field), value) });
 }
 
 /** `inherited` is what a type or a stack gives it. */
@@ -76,15 +80,23 @@ function Calls({ part, designer, guide, callees }: FormProps & { callees: { name
 const COMPONENT_FIELDS = ['replicas', 'timeout', 'in'];
 
 function ComponentFields({ questions, ...form }: FormProps & { questions: string[] }) {
-  const { design, part } = form;
+  const { design, designer, part, studio } = form;
   const component = design.components[part.name];
   const all_places = Object.keys(design.places);
   const zones = all_places.filter((place) => !all_places.some((other) => other !== place && contains(place, other)));
   const short = short_places(zones);
-  const used = component.in.flatMap((place) => zones.filter((zone) => contains(place, zone)));
+  const zones_in = (places: string[]) => places.flatMap((place) => zones.filter((zone) => contains(place, zone)));
+  const used = zones_in(component.in);
+  const simulated = studio.run.value!.question;
   const toggle_zone = (zone: string) => {
-    const next = used.includes(zone) ? used.filter((one) => one !== zone) : [...used, zone];
-    void set(form, 'in', next.length > 1 ? `[${next.join(', ')}]` : next.join());
+    const write = (draft: Draft) => {
+      // The run knows what is inherited, but not the last clicks.
+      const [old, written] = [simulated, draft].map(({ text, variant }) => written_places(parse(text), variant, part.name));
+      const now = old.join() === written.join() ? used : zones_in(written);
+      const next = now.includes(zone) ? now.filter((one) => one !== zone) : [...now, zone];
+      return with_field(draft, path_of(part, 'in'), next.length > 1 ? `[${next.join(', ')}]` : next.join());
+    };
+    void designer.edit({ name: `${part.name}-zones`, of: part, write });
   };
   const standby = component.standby?.in[0] ?? '';
   const choose_standby = async (list: HTMLSelectElement) => {

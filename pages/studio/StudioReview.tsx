@@ -2,6 +2,7 @@
 import type { Signal } from '@preact/signals';
 import type { Candidate, Finding, RunRecord } from '../generated/schema.ts';
 import { Review } from '../view/Review.tsx';
+import type { Draft } from './design_edits.ts';
 import type { Designer } from './designer.ts';
 import type { Applied } from './ReviewStatus.tsx';
 import type { Search } from './search.ts';
@@ -19,8 +20,12 @@ export interface StudioReviewProps {
 
 export function StudioReview({ studio, search, designer, record, applied, show_run }: StudioReviewProps) {
   const apply = ({ fix, decision }: Finding, makes_variant = false) => {
-    const before = designer.view.state.doc.toString();
-    void designer.edit({ name: 'fixed', is_variant: makes_variant, write: ({ text, variant }) => with_changes(text, variant, changes_of_fix(fix)) }).then((is_made) => {
+    let before = '';
+    const write = ({ text, variant }: Draft) => {
+      before = text;
+      return with_changes(text, variant, changes_of_fix(fix));
+    };
+    void designer.edit({ name: 'fixed', is_variant: makes_variant, write }).then((is_made) => {
       if (is_made && !makes_variant) applied.value = { text: decision?.fix ?? '', before, after: studio.text.value };
     });
   };
@@ -39,7 +44,7 @@ export function StudioReview({ studio, search, designer, record, applied, show_r
     can_make_variant: studio.variant.value === '',
     play,
     design: reports.findIndex((report) => report === search.report.value),
-    show_design: (variant: string) => studio.choose(variant),
+    show_design: (variant: string) => designer.show(variant),
   };
   return (
     <Review designs={reports.map((report) => ({ search: report }))} record={record} is_first actions={actions}>

@@ -83,9 +83,10 @@ export function StudioStage({ studio, guide, designer, record, review }: { studi
   const editor: MapEditor = {
     is_broken: (id) => has_fault(id, 'down'),
     toggle_broken: (id) => { toggle(id, 'down'); },
-    add_call: (from, to) => void designer.edit({ name: `${part_of(from).name}-calls-${to}`, write: (draft) => with_call(draft, from, to) }),
+    add_call: (from, to) => void designer.edit({ name: `${part_of(from).name}-calls-${to}`, of: part_of(from), write: (draft) => with_call(draft, from, to) }),
     move_replica: (component, from, to) => void designer.edit({
       name: `${component}-zones`,
+      of: part_of(component),
       write: (draft) => with_moved_replica(draft, component, places_of_members(record, component, written_places(parse(draft.text), draft.variant, component)), from, to),
     }),
     controls: (id) => {

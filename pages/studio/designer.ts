@@ -6,14 +6,16 @@ import { list_of } from '../text/names.ts';
 import { check } from './api.ts';
 import { type Draft, new_variant_name } from './design_edits.ts';
 import { replace_text } from './editor/gesture.ts';
-import { lost_entries } from './parts.ts';
+import { lost_entries, type Part, refuse_missing } from './parts.ts';
 import type { Studio } from './studio.ts';
 
 export interface Change {
   /** What a variant with this change is called. Without it, the change concerns all designs, as a new name does. */
   name?: string;
-  /** It becomes a variant whether or not that was ticked. */
+  /** In the base, it becomes a variant whether or not that was ticked. */
   is_variant?: boolean;
+  /** The part that it changes, which the design must still have. */
+  of?: Part;
   /** It is meant to remove one entry. Any other loss needs a question. */
   is_deletion?: boolean;
   /** The new text. Throws where the change has no place. */
@@ -81,8 +83,13 @@ export class Designer {
   /** The design that the change goes to. */
   variant_for({ name, is_variant = false }: Omit<Change, 'write'>): string {
     const shown = this.studio.variant.value;
-    const is_new = name !== undefined && (is_variant || (this.makes_variant.value && !shown));
+    const is_new = name !== undefined && !shown && (is_variant || this.makes_variant.value);
     return is_new ? new_variant_name(this.text(), name) : shown;
+  }
+
+  /** Shows another design, once this one has got its changes. */
+  show(variant: string): void {
+    void this.in_turn(() => this.studio.choose(variant));
   }
 
   /** Shows the design that has got a change. */
@@ -98,11 +105,12 @@ export class Designer {
 
   private async make(change: Change): Promise<boolean> {
     const [before, variant] = [this.text(), this.variant_for(change)];
+    if (change.of) refuse_missing(before, variant, change.of);
     const after = change.write({ text: before, variant, design: this.studio.run.value?.record.design });
     if (after === before) return false;
     const question = await objection(before, after, variant, change.is_deletion);
+    if (question && this.text() === before && !(await this.ask(question))) return false;
     if (this.text() !== before) return this.make(change); // somebody has typed meanwhile
-    if (question && !(await this.ask(question))) return false;
     replace_text(this.view, after);
     this.follow(variant);
     return true;

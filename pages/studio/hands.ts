@@ -10,19 +10,25 @@ import { path_in } from './yaml/tree.ts';
 /** One hand: all that it does between taking and letting go is one gesture. */
 export class Hand {
   private held: { gesture: Gesture; before: string; variant: string } | undefined;
+  /** Where a change would have gone after the last move. */
+  private target = '';
 
   constructor(private readonly designer: Designer) {}
 
   /** `name` is as in a Change. `edits_of` gets the text before the gesture. */
   move(name: string, is_done: boolean, edits_of: (text: string, variant: string) => Edit[] | undefined): void {
     const { view } = this.designer;
-    this.held ??= { gesture: new Gesture(view), before: view.state.doc.toString(), variant: this.designer.variant_for({ name }) };
+    const target = this.designer.variant_for({ name });
+    // A slider that returns to its value never says that it is done.
+    if (this.held?.gesture.is_overtaken || target !== this.target) this.held = undefined;
+    this.held ??= { gesture: new Gesture(view), before: view.state.doc.toString(), variant: target };
     const { gesture, before, variant } = this.held;
     const edits = edits_of(before, variant);
     if (edits) {
       gesture.change(edits);
       this.designer.follow(variant);
     }
+    this.target = this.designer.variant_for({ name });
     if (!is_done) return;
     gesture.end();
     this.held = undefined;

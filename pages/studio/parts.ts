@@ -1,5 +1,6 @@
 // The named entries of a design, as its text has them.
 import { isScalar } from 'yaml';
+import { is_in_copy } from './stacks.ts';
 import { keys_at, parse, path_in, value_at } from './yaml/tree.ts';
 
 const SECTIONS = ['places', 'components', 'capabilities', 'users', 'faults', 'teams', 'expect'] as const;
@@ -24,6 +25,12 @@ export function names_in(text: string, variant: string, section: Part['section']
     return variant !== '' && isScalar(node) && node.value === null;
   };
   return [...new Set([...keys_at(tree, [section]), ...keys_at(tree, own)])].filter((name) => !is_removed(name));
+}
+
+/** The picture follows the text later, and a change of a part that it still shows would create that part anew. */
+export function refuse_missing(text: string, variant: string, { section, name }: Part): void {
+  if (names_in(text, variant, section).includes(name) || is_in_copy(parse(text), [section, name])) return;
+  throw new Error(`The text no longer has ${name}, so nothing was changed.`);
 }
 
 /** By section. One that keeps its size has only got other names. */

@@ -1,5 +1,6 @@
 // Renames or deletes a part, with all that refers to it. The schema says which words of the text are names.
 import { isMap, isScalar, isSeq } from 'yaml';
+import { contains } from '../map/graph.ts';
 import { list_of } from '../text/names.ts';
 import { type Draft, new_name } from './design_edits.ts';
 import { written_places } from './members.ts';
@@ -27,11 +28,10 @@ const DETAILS = new Map([['rebuild', ['in']], ['scale', ['in', 'by']], ['throttl
 
 const is_section = (step: unknown): step is Part['section'] => Object.keys(KINDS).includes(String(step));
 const in_base = (path: Path): Path => (path[0] === 'variants' ? path.slice(2) : path[0] === 'switches' ? path.slice(3) : path);
-const is_within = (place: string, outer: string) => `${place}/`.startsWith(`${outer}/`);
 
 /** Which steps of a reference are the part's own name. The second is a component in the call web/db, but not in a member such as vault/db. */
 function named_steps(text: string, reference: string, { section, name }: Part): number[] {
-  if (section === 'places') return is_within(reference, name) ? [name.split('/').length - 1] : [];
+  if (section === 'places') return contains(name, reference) ? [name.split('/').length - 1] : [];
   const [first, second] = reference.split('/');
   const is_member = () => keys_at(parse(text), ['components', first, 'members']).includes(name) || value_at(parse(text), ['components', first, 'members', name]) !== undefined;
   const is_call = () => second === name && !is_member() && !['places', 'teams'].some((other) => keys_at(parse(text), [other]).includes(first));
@@ -151,7 +151,7 @@ function without({ text, variant }: Draft, guide: Guide, part: Part, is_meant?: 
 function refuse_last_zone({ text, variant }: Draft, zone: string): void {
   const stranded = names_in(text, variant, 'components').filter((name) => {
     const places = written_places(parse(text), variant, name);
-    return places.length > 0 && places.every((place) => is_within(place, zone));
+    return places.length > 0 && places.every((place) => contains(zone, place));
   });
   if (stranded.length > 0) throw new Error(`Move ${list_of(stranded)} out of ${zone} first.`);
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { has_browser, is_accessible, launch } from './browser.mjs';
-import { program, serve } from './studio_program.mjs';
+import { program, saved_text, serve } from './studio_program.mjs';
 
 const options = { skip: (!has_browser && 'Chromium is missing') || (!program && 'chokepoint is not built') };
 let browser;
@@ -45,10 +45,7 @@ async function open_studio(context, argument, text) {
     assert.deepEqual(errors, []);
   });
   await page.goto(`${studio.address}#view=run`);
-  const saved = async () => {
-    await Promise.all([page.waitForResponse((reply) => reply.url().endsWith('/api/file') && reply.status() !== 403), page.keyboard.press('Control+s')]);
-    return readFileSync(file, 'utf8');
-  };
+  const saved = () => saved_text(page, file);
   const restart = async () => {
     await studio.stop();
     studio = await serve(argument, folder);
@@ -157,6 +154,47 @@ test('a new file invites, and its saves survive a double click, a move and a res
   await restart();
   await button('Add').click();
   assert.match(await saved(), /service: \{\}/);
+  await card('service').waitFor(); // its run ends the notice that the studio had stopped
   assert.equal(await page.locator('.notice').count(), 0);
   assert.deepEqual(readdirSync(folder).sort(), ['moved.yaml', 'my-design.yaml']);
+});
+
+test('a change that waits for its check is not lost to the next gesture', options, async (context) => {
+  const { page, saved, button, field, card } = await open_studio(context, 'shop.yaml', `${SHOP}variants: {other: {}}\n`);
+  await page.route('**/api/compare', () => {});
+  let held;
+  await page.route('**/api/check', async (route) => {
+    await held;
+    await route.continue();
+  });
+  /** The text after these gestures, which come faster than the program answers. */
+  const hurried = async (gestures) => {
+    const { promise, resolve } = Promise.withResolvers();
+    held = promise;
+    await gestures();
+    resolve();
+    return saved();
+  };
+  const enter = async (name, value) => {
+    await field(name).fill(value);
+    await field(name).press('Enter');
+  };
+  const slide = (at_s) => field('Start of outage').evaluate((slider, value) => {
+    slider.value = value;
+    slider.dispatchEvent(new Event('input'));
+  }, at_s);
+
+  await card('web').click();
+  assert.doesNotMatch(await hurried(() => enter('replicas', '4').then(() => enter('replicas', ''))), /replicas/);
+  assert.match(await hurried(() => field('a').click().then(() => field('b').click())), /web: \{needs/);
+
+  await hurried(() => field('timeout').fill('3s').then(() => field('Start of outage').focus()).then(() => slide(30)));
+  await slide(120);
+  assert.match(await saved(), /timeout: 3s.*outage: \{at: 2min/s);
+
+  await hurried(() => field('timeout').fill('4s').then(() => button('other').click()));
+  assert.equal(await button('other').getAttribute('aria-pressed'), 'true');
+
+  await button('as it is').click();
+  assert.doesNotMatch(await hurried(() => enter('name', 'front').then(() => enter('replicas', '5'))), /web/);
 });

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, beforeEach, test } from 'node:test';
 import { has_browser, is_accessible, launch } from './browser.mjs';
-import { may_2026 as original, program, serve } from './studio_program.mjs';
+import { may_2026 as original, program, saved_text, serve } from './studio_program.mjs';
 
 const skip = !has_browser ? 'no chromium' : !program ? 'chokepoint is not built' : false;
 const hall = 'aws/us-east-1/use1-az4/hall-1';
@@ -46,12 +46,7 @@ const shows = (text) => page.locator('.verdict h1', { hasText: text }).waitFor(w
 const line = (text) => page.locator('.cm-line', { hasText: text }).first();
 
 /** The file as the studio would save it. */
-async function text_now() {
-  await page.evaluate(() => new Promise(requestAnimationFrame)); // the button knows of the last change
-  await page.keyboard.press('Control+s');
-  await page.locator('.bar-top button', { hasText: /^Saved$/ }).waitFor(wait);
-  return readFileSync(file, 'utf8');
-}
+const text_now = () => saved_text(page, file);
 
 async function go_to(text) {
   await page.locator('.cm-content').focus();

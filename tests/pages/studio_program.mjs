@@ -27,3 +27,10 @@ export function serve(file, cwd) {
     }));
   });
 }
+
+/** The file after Ctrl-S. The button is no sign of that: it says "Saved" while a change waits for its check. */
+export async function saved_text(page, file) {
+  const is_save = (reply) => reply.url().endsWith('/api/file') && reply.request().method() === 'POST' && reply.status() !== 403;
+  await Promise.all([page.waitForResponse(is_save, { timeout: 120_000 }), page.keyboard.press('Control+s')]);
+  return readFileSync(file, 'utf8');
+}

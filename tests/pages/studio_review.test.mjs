@@ -1,12 +1,12 @@
 // The studio judges an edit by its review: how the list changes, what can be applied, and variants side by side.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { has_browser, is_accessible, launch } from './browser.mjs';
 import { load } from './load.mjs';
-import { program, serve } from './studio_program.mjs';
+import { program, saved_text, serve } from './studio_program.mjs';
 
 const { list_changes } = await load('studio/review_changes.ts');
 const options = { skip: (!has_browser && 'Chromium is missing') || (!program && 'chokepoint is not built') };
@@ -75,12 +75,7 @@ async function open_studio(context) {
   await page.locator('.review:not(.is-unsettled) .finding.is-open').waitFor();
   const button = (name) => page.getByRole('button', { name, exact: true });
   const verdict = (text) => page.locator('.review-status', { hasText: text }).innerText();
-  const saved = async () => {
-    await button('Save').click();
-    await button('Saved').waitFor();
-    return readFileSync(file, 'utf8');
-  };
-  return { page, button, verdict, saved };
+  return { page, button, verdict, saved: () => saved_text(page, file) };
 }
 
 test('a replica that is dragged to the other zone only moves the weakness', options, async (context) => {
@@ -124,8 +119,9 @@ test('a tested fix is applied with one click, and undone', options, async (conte
   await button('Undo').click();
   assert.equal(await saved(), SHOP);
   await fix.click();
+  assert.notEqual(await saved(), SHOP);
   await page.keyboard.press('Control+z');
-  await button('Saved').waitFor();
+  assert.equal(await saved(), SHOP);
 });
 
 test('a remedy that was not tested cannot be applied', options, async (context) => {
@@ -167,7 +163,7 @@ test('a click prices the remedies of the register, and one becomes a variant', o
   const remedy = page.locator('.rr-remedy').first();
   assert.match(await remedy.innerText(), /Price: /);
   await page.getByRole('progressbar', { name: 'Remedies' }).waitFor({ state: 'detached' });
-  await remedy.getByRole('button', { name: 'Try as a variant' }).click();
+  await remedy.getByRole('button', { name: 'Try as a variant' }).evaluate((button) => [button.click(), button.click()]);
   const variants = (text) => text.slice(text.indexOf('\nvariants:')).match(/^ {2}[\w-]+:/gm).length;
   assert.equal(variants(await saved()), variants(SHOP) + 1);
 });

@@ -18,14 +18,22 @@ export const gesture_end = StateEffect.define<null>();
 export class Gesture {
   private readonly id = ++gestures;
   private readonly before: string;
+  private written: Text;
   private is_revealed = false;
 
   constructor(private readonly view: EditorView) {
-    this.before = view.state.doc.toString();
+    this.written = view.state.doc;
+    this.before = this.written.toString();
+  }
+
+  /** Something else has changed the text, which a further step would take back. */
+  get is_overtaken(): boolean {
+    return this.view.state.doc !== this.written;
   }
 
   /** The text becomes what it was before the gesture, with these edits. */
   change(edits: readonly Edit[]): void {
+    if (this.is_overtaken) return;
     const now = this.view.state.doc.toString();
     const wanted = apply(this.before, edits);
     if (wanted === now) return;
@@ -36,6 +44,7 @@ export class Gesture {
       annotations: gesture_of.of(this.id), // and no user event: undo joins only typing and changes without one
       effects: [touch.of({ from, to }), ...this.reveal(from)],
     });
+    this.written = this.view.state.doc;
   }
 
   /** A hand in the picture sees what it writes. The text moves once, at most. */

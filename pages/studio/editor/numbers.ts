@@ -86,11 +86,12 @@ export function number_handles(guide: Guide): Extension {
     const handle = pos === null ? undefined : handle_at(view.state, pos);
     if (!handle) return false;
     const edits_at = moved(view.state, handle);
-    let gesture: Gesture | undefined;
+    const gesture = new Gesture(view);
+    let is_sliding = false;
     const move = (next: PointerEvent) => {
       const distance = next.clientX - event.clientX;
-      if (!gesture && Math.abs(distance) < PIXELS_PER_STEP) return;
-      gesture ??= new Gesture(view);
+      is_sliding ||= Math.abs(distance) >= PIXELS_PER_STEP;
+      if (!is_sliding) return;
       document.documentElement.classList.add('is-sliding');
       gesture.change(edits_at(Math.trunc(distance / PIXELS_PER_STEP)));
     };
@@ -99,8 +100,8 @@ export function number_handles(guide: Guide): Extension {
       window.removeEventListener('pointerup', end);
       window.removeEventListener('pointercancel', end);
       document.documentElement.classList.remove('is-sliding');
-      if (gesture && last.type === 'pointercancel') gesture.cancel();
-      else if (gesture) gesture.end();
+      if (is_sliding && last.type === 'pointercancel') gesture.cancel();
+      else if (is_sliding) gesture.end();
       else {
         view.dispatch({ selection: { anchor: pos! } });
         view.focus();
