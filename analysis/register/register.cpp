@@ -73,6 +73,7 @@ class RegisterMaker {
     add_guessed_share();
     note_missing_values();
     note_proposals();
+    note_order();
     return std::move(result_);
   }
 
@@ -290,6 +291,24 @@ class RegisterMaker {
       if (!days.empty()) newly_failing.push_back(own.name + ": " + short_list(days));
     }
     add_note("newly FAILS", fmt::format("{}", fmt::join(newly_failing, "; ")), result_);
+  }
+
+  // Readers take a column of net gains for the order, so the first clear exception is explained.
+  void note_order() {
+    for (auto ahead = columns_.begin(); ahead != columns_.end(); ++ahead) {
+      const std::optional<double> gain = books_.net_gain(*ahead);
+      if (!gain) continue;
+      const auto richer = std::find_if(ahead + 1, columns_.end(), [&](std::size_t design) {
+        return books_.net_gain(design).value_or(*gain) - *gain > kNotableShare * std::abs(*gain);
+      });
+      if (richer == columns_.end()) continue;
+      add_note("order",
+               fmt::format("by wins against each other design, also in harm without a price; "
+                           "{} gains less net than {}",
+                           books_.designs[*ahead].name, books_.designs[*richer].name),
+               result_);
+      return;
+    }
   }
 
   const Books& books_;

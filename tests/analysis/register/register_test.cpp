@@ -34,6 +34,28 @@ TEST(Register, NetsTheSavingAgainstThePrice) {
   EXPECT_NEAR(risks.journeys(0).cells(0).budget_used(), 36'000 / 31'536., 1e-3);
 }
 
+TEST(Register, ExplainsAnOrderThatIsNotThatOfTheNetGains) {
+  TwoShops shops;
+  const Journeys shop = shops.books.designs.front().journeys;
+  shops.books.weights = CapabilityWeights({shop, shop, shop}, true);
+  shops.books.designs.push_back({.name = "careful", .journeys = shop, .price = 1'000});
+  shops.set_prices(0, 1'000);
+  const auto add_day = [&](const Suffered& first, const Suffered& second, const Suffered& third) {
+    DayBook& day = shops.add_day(1, first, second);
+    day.designs.emplace_back();
+    shops.add(day, 2, third);
+  };
+  add_day(checkout_down(1'000), {}, checkout_down(1'000));
+  add_day(checkout_down(900), checkout_down(900), {});
+  EXPECT_EQ(shops.risks().designs(1).name(), "new");
+  EXPECT_EQ(note_of(shops.risks(), "order"), "");
+
+  const Suffered writes{.kind = v1::HarmRange::KIND_WRITES, .value = 600};
+  add_day(writes, writes, {});
+  EXPECT_EQ(shops.risks().designs(1).name(), "careful");
+  EXPECT_THAT(note_of(shops.risks(), "order"), HasSubstr("careful gains less net than new"));
+}
+
 TEST(Register, SaysThatADesignDoesNotPay) {
   TwoShops shops;
   shops.add_day(1, checkout_down(100), {});
