@@ -243,8 +243,8 @@ class PhaseTeller {
     const v1::RoleSpan* span = awaited_span(phase_.causes(0), waits);
     if (span == nullptr) return names.front();
     // The end of the cause says nothing about a wait that ends well before it.
-    const bool outlasts_wait = span->to_s() - waits.back().to_s >
-                               std::max(kSpreadsIn, (span->to_s() - span->from_s()) / 10);
+    const bool outlasts_wait =
+        span->to_s() - waits.back().to_s > lag_of(span->from_s(), span->to_s());
     if (const std::string step =
             outlasts_wait ? step_that_frees(run_.record, capability_, waits.back().to_s) : "";
         !step.empty())

@@ -137,8 +137,7 @@ class WaitExplainer {
                        where.empty() ? "" : ", which ran" + where);
   }
 
-  // How far from the end of the wait an event can be, and still have ended it.
-  double lag_s() const { return std::max(kSpreadsIn, (wait_.to_s - wait_.from_s) / 10); }
+  double lag_s() const { return lag_of(wait_.from_s, wait_.to_s); }
 
   // The step that acts on it or on its fault, and is done at about the end of the wait.
   const v1::Interval* ending_step() const {
@@ -245,7 +244,7 @@ class WaitExplainer {
     if (const v1::Interval* step = ending_step()) {
       add_work(*step);
       const double later_s = span.to_s() - step->to_s();
-      const bool outlasts = later_s > std::max(kSpreadsIn, (span.to_s() - span.from_s()) / 10);
+      const bool outlasts = later_s > lag_of(span.from_s(), span.to_s());
       return "until " + (outlasts ? length_of(later_s) + " after " : "") + finish_of(*step);
     }
     if (has_failed_over()) return "until its standby takes over";
@@ -264,6 +263,8 @@ class WaitExplainer {
 };
 
 }  // namespace
+
+double lag_of(double from_s, double to_s) { return std::max(kSpreadsIn, (to_s - from_s) / 10); }
 
 void explain_waits(const v1::RunRecord& record, v1::PartCourse& component) {
   constexpr std::size_t kMostExplained = 6;  // a crash loop has thousands

@@ -11,6 +11,9 @@ namespace chokepoint::findings {
 // Seconds until a change has spread. What follows it sooner happens at the same time.
 inline constexpr double kSpreadsIn = 60;
 
+// How far from the end of a wait an event can be, and still have ended it.
+double lag_of(double from_s, double to_s);
+
 // Adds `reasons` and `until` to the component's longest spans as a cause, and its `work`.
 void explain_waits(const v1::RunRecord& record, v1::PartCourse& component);
 
