@@ -147,7 +147,9 @@ void drop_unshown(v1::ComparedCapability& compared) {
 
 // The name of the browser's tab.
 std::string name_of_page(const v1::Report& report) {
-  if (!report.title().empty()) return report.title().substr(0, report.title().find('\n'));
+  const std::string& title = report.title();
+  if (const std::size_t from = title.find_first_not_of(" \t\r\n"); from != std::string::npos)
+    return title.substr(from, title.find('\n', from) - from);
   if (report.stories_size() > 0 && !report.stories(0).title().empty())
     return report.stories(0).title();
   if (report.runs_size() > 0) return report.runs(0).scenario();

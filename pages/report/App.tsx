@@ -100,7 +100,7 @@ const is_folded = (report: AssessedReport, scenario: string) =>
 function ScenarioPart({ report, records }: { report: AssessedReport; records: AssessedRun[] }) {
   const { scenario, verdicts, design } = records[0]!;
   const told = report.stories.find((one) => one.scenario === scenario);
-  const prefix = told === report.stories[0] ? '' : `${scenario}/`;
+  const prefix = told === report.stories[0] ? '' : `${encodeURIComponent(scenario)}/`;
   const story_leads = told !== undefined && (told.is_incident || told.replaces_review);
   const account_with = (stage?: ComponentChildren) => told && <Account story={told} design={(records.find(({ variant }) => !variant) ?? records[0]).design} leads={story_leads} prefix={prefix} stage={stage} />;
   const switched = told?.switches.length ? told : undefined;
@@ -202,7 +202,7 @@ export function App({ report, name }: { report: AssessedReport; name: string }) 
       {tables.map(([table, i]) => (table.risk_register ? (
         <Fragment key={i}>
           <Register register={table.risk_register} leads={leads(table.risk_register)} />
-          <details class="day-table"><summary>Each day of each design, with its run</summary><DesignTable table={table} briefing={report.table_briefings[i]} prefix={`table${i + 1}/`} /></details>
+          <details class="day-table"><summary>Each day of each design</summary><DesignTable table={table} briefing={report.table_briefings[i]} prefix={`table${i + 1}/`} /></details>
         </Fragment>
       ) : <DesignTable key={i} table={table} briefing={report.table_briefings[i]} prefix={`table${i + 1}/`} link_to={(day) => link_to_day(report, day)} shows_trends={table === newest_series} />))}
       <IsTitled.Provider value={title !== '' || registers.length > 0}>

@@ -32,21 +32,26 @@ interface DayGridProps {
 
 const NONE = -1;
 
-export function DayGrid({ columns, rows, cell_at, prefix, hint = 'Each cell is one run of that day alone. Choose one to see that run.' }: DayGridProps) {
+export function DayGrid({ columns, rows, cell_at, prefix, hint }: DayGridProps) {
   const stage_prefix = `${prefix}cell:`;
   const [position, choose] = usePosition(`${prefix}cell`, rows.length * columns.length, NONE, viewpoint_keys(stage_prefix));
-  const chosen: [number, number] | undefined = position === NONE ? undefined : [Math.floor(position / columns.length), position % columns.length];
+  // Cells count down the columns, so a choice stays the same on paper, which has more columns.
+  const chosen: [number, number] | undefined = position === NONE ? undefined : [position % rows.length, Math.floor(position / rows.length)];
   const playbacks = useContext(Playbacks);
+  const has_runs = rows.some((_, row) => columns.some((__, column) => cell_at(row, column).reproduce in playbacks));
   const run = chosen && unpack(playbacks[cell_at(...chosen).reproduce]);
   const staged = run && { run, title: `${rows[chosen[0]].title}: ${columns[chosen[1]].title}` };
+  const grid = useRef<HTMLTableElement>(null);
   const stage = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
+    // An address can choose a cell in a closed fold.
+    if (chosen) grid.current?.closest('details')?.setAttribute('open', '');
     // The map gets its height once it knows its width.
     requestAnimationFrame(() => stage.current?.scrollIntoView({ block: 'nearest' }));
   }, [position]);
   return (
     <>
-      <table class="day-grid">
+      <table ref={grid} class="day-grid">
         <thead>
           <tr>
             <td />
@@ -73,7 +78,7 @@ export function DayGrid({ columns, rows, cell_at, prefix, hint = 'Each cell is o
                   <td key={column} class={cell.tone}>
                     {cell.link
                       ? <a href={cell.link}>{content}</a>
-                      : <button type="button" disabled={!cell.reproduce} aria-pressed={is_chosen} onClick={() => { choose(is_chosen ? NONE : row * columns.length + column); }}>{content}</button>}
+                      : <button type="button" disabled={!cell.reproduce} aria-pressed={is_chosen} onClick={() => { choose(is_chosen ? NONE : column * rows.length + row); }}>{content}</button>}
                   </td>
                 );
               })}
@@ -83,7 +88,7 @@ export function DayGrid({ columns, rows, cell_at, prefix, hint = 'Each cell is o
       </table>
       {staged && <div ref={stage} class="cell-stage"><ComparingStage key={position} base={staged} chosen={staged} prefix={stage_prefix} /></div>}
       <p class={chosen ? 'again chosen' : 'again'} aria-live="polite">
-        <small>{chosen ? <>Run it: <code>{cell_at(...chosen).reproduce}</code></> : hint}</small>
+        <small>{chosen ? <>Run it: <code>{cell_at(...chosen).reproduce}</code></> : hint ?? `Each cell is one run of that day alone. Choose one to see ${has_runs ? 'that run' : 'its command'}.`}</small>
       </p>
     </>
   );

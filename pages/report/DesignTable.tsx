@@ -30,9 +30,9 @@ function question_of({ observed, designs }: Table): string {
   return designs.length > 1 ? 'Which design suffers least?' : 'On which bad days does it hold?';
 }
 
-/** On paper nobody can choose a proposal, so each stands beside the first design once. */
-function sheets_of(order: number[]): number[][] {
-  const proposals = order.filter((design) => design > 0);
+/** On paper nobody can choose a proposal, so each stands beside the first design once. The chosen one keeps its column. */
+function sheets_of(order: number[], chosen: number): number[][] {
+  const proposals = [...new Set([chosen, ...order])].filter((design) => design > 0);
   const count = Math.max(1, Math.ceil(proposals.length / PROPOSALS_ON_A_SHEET));
   return Array.from({ length: count }, (_, i) => [0, ...proposals.slice(i * PROPOSALS_ON_A_SHEET, (i + 1) * PROPOSALS_ON_A_SHEET)]);
 }
@@ -72,7 +72,7 @@ export function DesignTable({ table, briefing, prefix, link_to, shows_trends = f
     set_chosen(design);
   };
   const shown = ranking ? [0, chosen] : table.designs.map((_, design) => design);
-  const grids = ranking && is_printing.value ? sheets_of(order) : [shown];
+  const grids = ranking && is_printing.value ? sheets_of(order, chosen) : [shown];
   const cell_at = (day: number, design: number): GridCell => {
     const { status, status_text, harm_text, target, note, reproduce } = days[day].cells[design];
     const has_worst = target && (status !== 'STATUS_HOLDS' || harm_text);

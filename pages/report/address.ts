@@ -39,7 +39,8 @@ function hold_in_place(control: Element | null): void {
   });
 }
 
-const key_of = (word: string) => word.split('=')[0];
+/** With its "=", so that a switch can have the name of a choice. */
+const key_of = (word: string) => word.replace(/=.*/, '=');
 
 /** Replaces the words with these keys. Others stay. */
 function set_words(keys: string[], wanted: string[]): void {
@@ -52,7 +53,7 @@ const value_in = (words: string[], key: string) => words.find((word) => word.sta
 
 /** The value of the word KEY=VALUE. A new one ends the choices with the keys in `dependent`. */
 export function useChoice(key: string, dependent: string[] = []): [string | undefined, (value?: string) => void] {
-  return [value_in(useAddress(), key), (value) => { set_words([key, ...dependent], value === undefined ? [] : [`${key}=${value}`]); }];
+  return [value_in(useAddress(), key), (value) => { set_words([key, ...dependent].map((one) => `${one}=`), value === undefined ? [] : [`${key}=${value}`]); }];
 }
 
 /** One of `count` things. The address counts from 1, and has no word for `usual`. */
@@ -78,14 +79,14 @@ export function useLinkedTime(key: string): Signal<number | undefined> {
   const time = useSignal(read());
   useWindowEvent('hashchange', () => { time.value = read(); });
   useWindowEvent(WORDS_SET, (event) => {
-    if ((event as CustomEvent<string[]>).detail.includes(key)) time.value = read();
+    if ((event as CustomEvent<string[]>).detail.includes(`${key}=`)) time.value = read();
   });
   useSignalEffect(() => {
     const at_s = time.value;
     if (at_s === undefined || at_s === read()) return undefined;
     // Rounding down would give the state before a moment.
     const word = `${key}=${Math.ceil(at_s * 1000) / 1000}`;
-    const timer = setTimeout(() => { history.replaceState(null, '', address_with([...words_in_address().filter((one) => key_of(one) !== key), word])); }, REST_MS);
+    const timer = setTimeout(() => { history.replaceState(null, '', address_with([...words_in_address().filter((one) => key_of(one) !== key_of(word)), word])); }, REST_MS);
     return () => { clearTimeout(timer); };
   });
   return time;

@@ -41,10 +41,11 @@ const RANKED = {
     components: { web: { needs: { [name]: { optional: true } }, timeout: '200ms' }, [name]: { price: { per_year } } },
   }])),
   designs: ['base', ...Object.keys(REMEDIES).map((name) => `spare-${name}`)],
-  switches: { spare: 'spare-auth' },
+  switches: { view: 'spare-auth' },
 };
 let browser;
 let shop;
+let ranked;
 
 function write(name, data) {
   writeFileSync(join(folder, name), JSON.stringify(data));
@@ -81,6 +82,7 @@ before(async () => {
   if (options.skip) return;
   browser = await launch();
   shop = report('shop', write('shop.yaml', SHOP), '--against', write('days.yaml', DAYS), '--all-reviews', '--title', `Our shop ${MARKUP}\n\nFor the board.\nA draft.`);
+  ranked = report('ranked', write('ranked.yaml', RANKED));
 });
 
 after(async () => {
@@ -121,7 +123,7 @@ test('paper has each footnote, caveat, finding and risk, and the header on each 
 });
 
 test('--title gives the only main heading, and the introduction', options, async (context) => {
-  const story = report('story', 'shop.yaml', '--title', 'One fault\nIts story.');
+  const story = report('story', 'shop.yaml', '--title', '\nOne fault\nIts story.');
   for (const [source, lines] of [[shop, [`Our shop ${MARKUP}`, 'For the board.', 'A draft.']], [story, ['One fault', 'Its story.']]]) {
     const page = await opened(context, source);
     assert.deepEqual([await page.title(), ...await page.locator('h1').allInnerTexts()], [lines[0], lines[0]]);
@@ -153,7 +155,6 @@ test('comparisons and the picture of a run are saved as plain SVG, light and wit
 });
 
 test('a file with switches that lists its designs says which of them pay', options, async (context) => {
-  const ranked = report('ranked', write('ranked.yaml', RANKED));
   const page = await opened(context, ranked);
   const rows = () => page.locator('.rr-proposals tr').evaluateAll((all) => all.map((row) => [...row.cells].map(({ textContent }) => textContent.trim())));
   const [head, ...proposals] = await rows();
@@ -170,4 +171,23 @@ test('a file with switches that lists its designs says which of them pay', optio
   await page.setViewportSize({ width: 390, height: 800 });
   await page.locator('.rr-narrow').waitFor();
   await has_no_sideways_scrolling(page);
+});
+
+test('a chosen cell survives a reload, paper, and a switch that has the name of its choice', options, async (context) => {
+  const page = await opened(context, { url: `${ranked.url}#view+table1/design=4` });
+  await page.locator('.account').getByLabel('Side by side').first().check();
+  assert.match(page.url(), /#view\+.*\+view=both$/);
+
+  const table = page.locator('.day-table');
+  await table.locator('> summary').click();
+  assert.match(await table.locator('.again').first().innerText(), /Choose one to see its command/, 'the page has none of these runs');
+  await table.locator('.day-grid tbody tr').nth(1).getByRole('button').last().click();
+  const command = () => table.locator('.again.chosen').innerText();
+  const chosen = await command();
+  assert.match(chosen, /spare-tax/);
+  await page.reload();
+  assert.ok(await table.locator('.again.chosen').isVisible());
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  assert.equal(await table.locator('.day-grid').count(), 2);
+  assert.equal(await command(), chosen);
 });

@@ -12,7 +12,7 @@ export type Attributes = Record<string, string | number | undefined>;
 export const rounded = (value: number): number => Math.round(100 * value) / 100;
 
 /** XML cannot hold most control characters, even escaped. */
-export const as_xml_text = (text: string): string => text.replace(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, ' ');
+const as_xml_text = (text: string): string => text.replace(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, ' ');
 
 export function shape(tag: string, attributes: Attributes, ...children: (Node | string)[]): SVGElement {
   const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
