@@ -2,6 +2,7 @@
 """Lints and renders the Helm chart. Usage: chart_test.py BIN_FOLDER. Exits 77 (skipped) without helm."""
 
 import hashlib
+import json
 import pathlib
 import re
 import shutil
@@ -75,18 +76,23 @@ class Chart(unittest.TestCase):
                   "--set", "tolerations[0].key=team,nodeSelector.pool=tools,podAnnotations.owner=sre,resources.limits.memory=2Gi")
         chart = rendered(CHART, *values)
         self.assertEqual(chart, rendered(CHART, *values))
-        self.assertNotIn("kubernetes.io/tls", [one.get("type") for one in chart])
+        self.assertNotIn("Secret", [one["kind"] for one in chart])
         controller = named(chart, "Deployment", "chokepoint-controller")["spec"]["template"]
-        self.assertIn({"secret": {"name": "c"}}, controller["spec"]["volumes"][0]["projected"]["sources"])
+        self.assertEqual(controller["spec"]["volumes"][0]["projected"]["sources"],
+                         [{"configMap": {"name": "chokepoint-controller-config"}}, {"secret": {"name": "c"}}])
         self.assertEqual(controller["spec"]["containers"][0]["resources"], {"limits": {"memory": "2Gi"}})
         for pod in (controller, named(chart, "CronJob", "chokepoint-clean-up")["spec"]["jobTemplate"]["spec"]["template"]):
             self.assertIn({"key": "team"}, pod["spec"]["tolerations"])
             self.assertEqual((pod["spec"]["nodeSelector"]["pool"], pod["metadata"]["annotations"]["owner"]), ("tools", "sre"))
 
     def test_only_secrets_contain_commands_and_probes(self) -> None:
-        chart = rendered(CHART, "--set", "commands.flush.start={/flush},commands.flush.check={/empty},commands.flush.user=nobody",
-                         "--set", "commands.flush.environment={PASSWORD=s3cret},probes.buy.http=http://a/?token=s3cret")
-        self.assertEqual([one["kind"] for one in chart if "s3cret" in str(one)], ["Secret", "Secret"])
+        command = "commands.flush={start: [/flush], check: [/empty], user: nobody, environment: [PASSWORD=s3cret]}"
+        for value in (command, "probes.buy={http: 'http://a/?key=s3cret'}", "probes.buy={http: 'http://me:s3cret@a/'}",
+                      "probes.buy={http: 'http://a/v2/s3cret0123456789abcdef'}"):
+            name, _, text = value.partition("=")
+            for certificates in ("{}", '{"controller": "c", "agent": "a", "operator": "o"}'):
+                chart = rendered(CHART, "--set-json", f"{name}={json.dumps(yaml.safe_load(text))},existingSecrets={certificates}")
+                self.assertEqual([one["kind"] for one in chart if "s3cret" in str(one)], ["Secret"], value)
 
     def test_agents_have_no_access_to_the_api(self):
         chart = rendered(CHART, "--set", "nodes=true")

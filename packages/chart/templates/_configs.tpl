@@ -1,3 +1,33 @@
+{{/*
+The kind of object for the configurations. Users of existingSecrets may be unable to apply a Secret, so they get one only for values
+that can hold a credential: commands, and probes with a command, headers, a body, a login, a query or a long key.
+*/}}
+{{- define "chokepoint.configKind" -}}
+{{- $sensitive := or .Values.commands (regexMatch `(?i)"(headers|body|command)"|[@?]|passw|secret|token|[\w-]{20}` (toJson .Values.probes)) -}}
+{{- if or $sensitive (not .Values.existingSecrets) }}Secret{{ else }}ConfigMap{{ end }}
+{{- end }}
+
+{{/* Arguments: the root, and a role. */}}
+{{- define "chokepoint.configObject" -}}
+{{- $root := index . 0 -}}
+{{- $kind := include "chokepoint.configKind" $root -}}
+apiVersion: v1
+kind: {{ $kind }}
+metadata: {name: chokepoint-{{ index . 1 }}-config, namespace: {{ $root.Values.namespace | quote }}}
+{{ eq $kind "Secret" | ternary "stringData" "data" }}:
+  {{ index . 1 }}.yaml: |
+    {{- include (printf "chokepoint.%sConfig" (index . 1)) $root | nindent 4 }}
+{{- end }}
+
+{{/* The volume with the configuration and the certificates. Arguments: the root, and a role. */}}
+{{- define "chokepoint.configVolume" -}}
+name: config
+projected:
+  sources:
+    - {{ include "chokepoint.configKind" (index . 0) | untitle }}: {name: chokepoint-{{ index . 1 }}-config}
+    - secret: {name: {{ include "chokepoint.secret" . }}}
+{{- end }}
+
 {{/* The configuration of the controller without its probes, which can contain secrets. */}}
 {{- define "chokepoint.cleanUpConfig" -}}
 controller: staging

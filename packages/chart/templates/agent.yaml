@@ -1,10 +1,4 @@
-# The `environment` and the arguments of commands can contain secrets.
-apiVersion: v1
-kind: Secret
-metadata: {name: chokepoint-agent-config, namespace: {{ .Values.namespace | quote }}}
-stringData:
-  agent.yaml: |
-    {{- include "chokepoint.agentConfig" . | nindent 4 }}
+{{ include "chokepoint.configObject" (list . "agent") }}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -64,11 +58,7 @@ spec:
         {{- end }}
         - {name: run, hostPath: {path: /run, type: Directory}}
         - {name: cgroup, hostPath: {path: /sys/fs/cgroup, type: Directory}}
-        - name: config
-          projected:
-            sources:
-              - secret: {name: chokepoint-agent-config}
-              - secret: {name: {{ include "chokepoint.secret" (list . "agent") }}}
+        - {{ include "chokepoint.configVolume" (list . "agent") | indent 10 | trim }}
         {{- if .Values.runtimeSocket }}
         - {name: runtime, hostPath: {path: {{ dir .Values.runtimeSocket | quote }}, type: Directory}}
         {{- end }}

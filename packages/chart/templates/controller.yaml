@@ -6,12 +6,7 @@ data:
   controller.yaml: |
     {{- include "chokepoint.cleanUpConfig" . | nindent 4 }}
 ---
-apiVersion: v1
-kind: Secret
-metadata: {name: chokepoint-controller-config, namespace: {{ .Values.namespace | quote }}}
-stringData:
-  controller.yaml: |
-    {{- include "chokepoint.controllerConfig" . | nindent 4 }}
+{{ include "chokepoint.configObject" (list . "controller") }}
 ---
 # The controller writes a `gameday stop` here, so that it outlives the pod. It has no data, which an upgrade would restore.
 apiVersion: v1
@@ -59,11 +54,7 @@ spec:
             - {name: config, mountPath: /etc/chokepoint, readOnly: true}
             - {name: state, mountPath: /var/lib/chokepoint-controller}
       volumes:
-        - name: config
-          projected:
-            sources:
-              - secret: {name: chokepoint-controller-config}
-              - secret: {name: {{ include "chokepoint.secret" (list . "controller") }}}
+        - {{ include "chokepoint.configVolume" (list . "controller") | indent 10 | trim }}
         - name: state
           {{- if .Values.historyClaim }}
           persistentVolumeClaim: {claimName: {{ .Values.historyClaim | quote }}}
