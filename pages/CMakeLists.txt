@@ -31,8 +31,11 @@ add_custom_command(
   COMMENT "Generating the types of the pages"
   VERBATIM)
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.ts *.tsx *.css *.mjs *.html)
-list(FILTER sources EXCLUDE REGEX "/pages/(node_modules|generated)/")
+# Only these folders, because the build itself fills node_modules and generated, and CMake would run again.
+set(folders live map records register report site studio text view)
+list(TRANSFORM folders APPEND /* OUTPUT_VARIABLE patterns)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+list(APPEND sources build.mjs notices.mjs tsconfig.json)
 set(built ${CMAKE_CURRENT_BINARY_DIR}/built)
 set(files report.html studio.html studio.js studio.css live.html live.js live.css)
 list(TRANSFORM files PREPEND ${built}/ OUTPUT_VARIABLE outputs)
