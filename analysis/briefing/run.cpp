@@ -294,7 +294,8 @@ class RunNarrator {
                              : "play one with --fault: " + findings::listed(choices, "or"))});
     } else if (has_verdict_) {
       const auto settles_doubt = [this](const v1::RangeAnswer& one) {
-        return one.path() == judgement_.doubt().path() && one.answer() == v1::ANSWER_HOLDS;
+        return one.path() == judgement_.doubt().path() && one.event().empty() &&
+               one.answer() == v1::ANSWER_HOLDS;
       };
       if (std::ranges::none_of(record_.range_answers().answers(), settles_doubt)) {
         add_part(section, judgement_.answer() == v1::ANSWER_UNKNOWN ? "open" : "note",

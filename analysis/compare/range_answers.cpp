@@ -8,6 +8,8 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
+#include <set>
 #include <utility>
 
 #include "analysis/compare/days/break_even.h"
@@ -241,32 +243,70 @@ std::vector<const EventSpan*> altered_risks(RangeQuestion& question, const v1::V
           (reach && harm->doubt().path() != range.path() && !reach->can_alter(choice, *harm)))
         continue;
       risks.push_back(&question.seek(title_of_risk(day, choice.target),
-                                     worst_run_of(bad_day_at(day, {choice.target}))));
+                                     worst_run_of(bad_day_at(day, {choice.target})).play));
     }
   }
   return risks;
 }
 
+Event at_target(Event event, std::string target) {
+  return [event = std::move(event),
+          target = std::move(target)](const Design& design) -> Result<EventCases> {
+    Result<EventCases> cases = event(design);
+    if (!cases) return cases;
+    std::erase_if(cases->all, [&](const EventCase& one) { return one.target != target; });
+    if (cases->all.empty()) return Error{.code = Code::not_found, .message = "no such target"};
+    return cases;
+  };
+}
+
+// One zone may fail whatever the value, which must not hide the limits of the others. Empty if
+// all targets fail like that, or if there are too many for a bisection of each.
+std::vector<v1::RangeAnswer> answers_by_target(RangeQuestion& question, const Design& design,
+                                               const Event& event) {
+  constexpr std::size_t kFewTargets = 6;
+  if (!event) return {};
+  const Result<EventCases> cases = event(design);
+  if (!cases) return {};
+  const auto targets =
+      cases->all | std::views::transform(&EventCase::target) | std::ranges::to<std::set>();
+  if (targets.size() < 2 || targets.size() > kFewTargets) return {};
+  std::vector<const EventSpan*> spans;
+  for (const std::string& target : targets)
+    spans.push_back(&question.seek(target, worst_run_of(at_target(event, target)).play));
+  if (std::ranges::none_of(spans, &EventSpan::has_span)) return {};
+  const EventSpan& calm = question.seek_without_fault();
+  std::vector<v1::RangeAnswer> answers;
+  for (const EventSpan* one : spans) {
+    answers.push_back(!one->has_span  ? question.answer_without_span(*one)
+                      : calm.has_span ? question.answer_for({one, &calm}, false)
+                                      : question.answer_for({one}, false));
+    answers.back().set_event(one->title);
+  }
+  return answers;
+}
+
 }  // namespace
 
-PlayForVerdict worst_run_of(Event event) {
-  return [event = std::move(event)](const Design& design,
-                                    const Effort& effort) -> Result<v1::RunRecord> {
+AskedEvent worst_run_of(Event event) {
+  const auto worst_run = [event](const Design& design,
+                                 const Effort& effort) -> Result<v1::RunRecord> {
     Result<Played> played = play(design, event, effort);
     if (!played) return played.error();
     return std::move(played->worst().record);
   };
+  return {worst_run, std::move(event)};
 }
 
-PlayForVerdict run_of_failures(ChosenFinding chosen, SearchOptions options) {
-  return [chosen = std::move(chosen), options = std::move(options)](
-             const Design& design, const Effort& effort) -> Result<v1::RunRecord> {
+AskedEvent run_of_failures(ChosenFinding chosen, SearchOptions options) {
+  return {[chosen = std::move(chosen), options = std::move(options)](
+              const Design& design, const Effort& effort) -> Result<v1::RunRecord> {
     SearchOptions own = options;
     own.tries_other_seeds = effort.tries_seeds;
     Result<RepeatedRun> repeated = repeat_failures(design.scenario, design.load, chosen, own);
     if (!repeated) return repeated.error();
     return std::move(repeated->run.record);
-  };
+  }};
 }
 
 std::vector<v1::ValueRange> asked_ranges(const Design& design, bool takes_all) {
@@ -283,7 +323,7 @@ std::vector<v1::ValueRange> asked_ranges(const Design& design, bool takes_all) {
 
 Result<v1::RangeAnswers> answer_for_event(const Design& design,
                                           const std::vector<v1::ValueRange>& ranges,
-                                          const PlayForVerdict& event, const v1::Judgement& verdict,
+                                          const AskedEvent& event, const v1::Judgement& verdict,
                                           const Effort& effort) {
   v1::RangeAnswers answers;
   for (const v1::ValueRange& range : ranges) {
@@ -295,18 +335,22 @@ Result<v1::RangeAnswers> answer_for_event(const Design& design,
     RangeQuestion question(design, range, effort);
     std::vector<const EventSpan*> events;
     // Also if it holds, because the verdict has played the ends with only one seed.
-    if (!verdict.faults().empty()) events.push_back(&question.seek("", event));
+    if (!verdict.faults().empty()) events.push_back(&question.seek("", event.play));
     if (events.empty() || events.front()->has_span) {
       const EventSpan& calm = question.seek_without_fault();
       // A design that never holds at rest still has its limits in the event.
       if (calm.has_span || events.empty()) events.push_back(&calm);
     }
+    std::vector<v1::RangeAnswer> by_target;
+    if (is_asked_aloud && !events.front()->has_span)
+      by_target = answers_by_target(question, design, event.cases);
     if (const std::optional<Error>& error = question.error()) return *error;
     const v1::RangeAnswer answer = events.front()->has_span
                                        ? question.answer_for(events, false)
                                        : question.answer_without_span(*events.front());
     if (is_asked_aloud || answer.has_at_least() || answer.has_at_most())
       *answers.add_answers() = answer;
+    answers.mutable_answers()->Add(by_target.begin(), by_target.end());
   }
   return answers;
 }

@@ -31,7 +31,7 @@ sim::LimitDepth limits_of_run(const sim::Design& design, const RunArguments& arg
 }
 
 Status add_range_answers(const sim::Design& design, const RunArguments& arguments,
-                         const sim::PlayForVerdict& event, v1::RunRecord& record, const Io& io) {
+                         const sim::AskedEvent& event, v1::RunRecord& record, const Io& io) {
   const std::vector<v1::ValueRange> ranges = ranges_of_run(design, arguments);
   if (ranges.empty()) return Ok{};
   const Playing playing(io, "limits of the ranges");

@@ -16,7 +16,7 @@ sim::LimitDepth limits_of_run(const sim::Design& design, const RunArguments& arg
 
 // `record` has the verdict on the event.
 Status add_range_answers(const sim::Design& design, const RunArguments& arguments,
-                         const sim::PlayForVerdict& event, v1::RunRecord& record, const Io& io);
+                         const sim::AskedEvent& event, v1::RunRecord& record, const Io& io);
 
 // Empty if its run dies.
 v1::Briefing::Section calls_of_design(const v1::Scenario& design, std::uint64_t seed, const Io& io);

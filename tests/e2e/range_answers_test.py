@@ -37,6 +37,18 @@ class RangeAnswers(DayWorkspace):
         self.assertIn("FAILS with every value", self.chokepoint(*asked).stdout)
         self.assertIn("did you mean 'browse'?", self.chokepoint(*asked, "--capability=brows").stderr)
 
+    def test_a_zone_that_always_fails_does_not_hide_the_limit_of_the_others(self) -> None:
+        self.write("zones.yaml", {
+            "scenario": "zones", "places": ["a", "b", "c"], "capabilities": {"buy": "web"},
+            "components": {"web": {"in": ["a", "b", "c"], "replicas": 6, "capacity": "20/s", "needs": "db"}, "db": {"in": "a", "replicas": 1}},
+            "users": {"people": {"rate": "70/s", "uses": "buy"}},
+            "faults": {"zone": {"at": "5min", "for": "30min", "down": "any zone"}}})
+        for event in (["--fault=zone"], ["--against=design-review", "--day=zone-lost"]):
+            answers = self.answers("run", "zones.yaml", *event, "--set", "components.web.replicas=between 3 and 12")
+            self.assertEqual([one["answer"] for one in answers[:2]], ["ANSWER_FAILS", "ANSWER_FAILS"])
+            # 70/s need four survivors. Of five replicas, zone b has two, and zone c one.
+            self.assertEqual([(one["event"], one["at_least"]) for one in answers[2:]], [("b", 6), ("c", 5)])
+
     def test_a_count_between_the_ends_can_lose_its_quorum(self):
         design = {"scenario": "votes", "places": ["a", "b", "c"], "capabilities": {"buy": "db"},
                   "components": {"db": {"in": ["a", "b", "c"], "replicas": "between 3 and 7", "quorum": {"election": "1s"}}},
