@@ -26,6 +26,7 @@ inline constexpr std::string_view kRack = "rack";
 inline constexpr std::string_view kRestart = "restart";
 inline constexpr std::string_view kHang = "hang";
 inline constexpr std::string_view kSlow = "slow";
+inline constexpr std::string_view kBriefSlowdown = "brief slowdown";
 inline constexpr std::string_view kErrors = "errors";
 inline constexpr std::string_view kCutOff = "cut off";
 inline constexpr std::string_view kBadVersion = "bad version";

@@ -5,16 +5,11 @@
 
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "analysis/design/failures/dependencies.h"
 #include "chokepoint/v1/scenario.pb.h"
 
 namespace chokepoint::sim {
-
-namespace kinds {
-inline constexpr std::string_view kBriefSlowdown = "brief slowdown";
-}  // namespace kinds
 
 inline constexpr double kBriefSlowdownFactor = 10;
 inline constexpr double kBriefSlowdownLasts = 30;  // seconds

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "analysis/design/failures/disruptions.h"
+#include "analysis/design/failures/kinds.h"
 #include "analysis/design/failures/redundancy.h"
-#include "analysis/design/failures/slowdowns.h"
 #include "analysis/design/failures/vendors.h"
 #include "scenarios/model/dead_letters.h"
 #include "scenarios/model/health_checks.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "analysis/design/failures/slowdowns.h"
+#include "analysis/design/failures/kinds.h"
 #include "analysis/judge/record/amounts.h"
 #include "analysis/judge/record/findings.h"
 #include "analysis/judge/risk.h"

@@ -257,8 +257,9 @@ class FlawNamer {
       return pool_excesses(design_).empty() ? "too little capacity" : "too few connections";
     if (fault_.has_empty()) return "no spare behind cache";
     if (fault_.has_bad_version()) return "no canary";
-    if ((fault_.has_new_version() || fault_.has_node_drain() || fault_.has_node_down()) &&
-        spec.replicas().most() == 1 && !spec.has_standby())
+    const bool takes_a_replica = fault_.has_new_version() || fault_.has_node_drain() ||
+                                 fault_.has_node_down() || hits_one_replica();
+    if (takes_a_replica && spec.replicas().most() == 1 && !spec.has_standby())
       return hit_ + " has 1 replica";
     if (fault_.has_new_version())
       return spec.has_scheduling() && !spec.scheduling().readiness() ? "no readiness check"
@@ -274,11 +275,8 @@ class FlawNamer {
     }
     if (fault_.gray() && hits_one_replica()) {
       if (spec.has_standby() || spec.has_quorum()) return "no deep health check";
-      if (spec.replicas().most() == 1) return hit_ + " has 1 replica";
       return spec.has_ejects() ? "slow ejection" : "checks miss it";
     }
-    if (hits_one_replica() && spec.replicas().most() == 1 && !spec.has_standby())
-      return hit_ + " has 1 replica";
     if (hits_one_replica() || spec.has_standby())
       return spec.has_standby() || spec.has_quorum() ? "slow failover" : "slow health check";
     if (fault_.has_slow() && !spec.external()) return hit_ + " lacks capacity";

@@ -13,8 +13,8 @@
 
 #include "analysis/design/failures/disruptions.h"
 #include "analysis/design/failures/events.h"
+#include "analysis/design/failures/kinds.h"
 #include "analysis/design/failures/redundancy.h"
-#include "analysis/design/failures/slowdowns.h"
 #include "analysis/design/failures/vendors.h"
 #include "analysis/judge/harm.h"
 #include "analysis/judge/record/zones.h"

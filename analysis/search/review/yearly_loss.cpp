@@ -9,7 +9,6 @@
 #include "analysis/design/failures/events.h"
 #include "analysis/design/failures/failures.h"
 #include "analysis/design/failures/kinds.h"
-#include "analysis/design/failures/slowdowns.h"
 #include "analysis/design/failures/target_kinds.h"
 #include "analysis/judge/loss.h"
 #include "analysis/judge/record/thresholds.h"

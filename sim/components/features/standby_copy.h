@@ -114,7 +114,7 @@ class StandbyCopy : public Part {
   }
 
   // A release of the component or of its software reaches the standby last. The standby of an
-  // external service shares only what its `software` says.
+  // external service is another vendor's, so it shares only what its `software` says.
   bool has_bad_version() const {
     return (component_.spec().external() ? has(v1::STATE_BAD_VERSION)
                                          : component_.has(v1::STATE_BAD_VERSION)) &&

@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "analysis/design/failures/events.h"
 #include "analysis/play/words/titles.h"
@@ -91,6 +92,24 @@ TEST(FailureKinds, EachIsTriedWithItsTitleItsEventAndAFault) {
     EXPECT_EQ(event_of(design, {*failure}), expected->second.second) << kind.id;
     EXPECT_FALSE(faults_of(design, {*failure}).empty()) << kind.id;
   }
+}
+
+TEST(FailureKinds, ABadReleaseReachesTheStandbyOfAServiceButNotAnotherVendor) {
+  const v1::Scenario design = load(R"(
+scenario: releases
+places: {a: {}, b: {}}
+components:
+  web: {in: a, standby: b, needs: pay}
+  pay: {type: external, in: a, standby: b}
+capabilities: {buy: web}
+)");
+  const auto report = search(design, {.max_failures = 1, .max_runs = 1});
+  ASSERT_TRUE(report);
+  std::vector<std::string> released;
+  for (const v1::Candidate& one : report->candidates()) {
+    if (one.kind() == kinds::kBadVersion) released.push_back(one.name());
+  }
+  EXPECT_THAT(released, testing::ElementsAre("web"));
 }
 
 }  // namespace
