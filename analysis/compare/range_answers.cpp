@@ -264,7 +264,7 @@ Event at_target(Event event, std::string target) {
 // all targets fail like that, or if there are too many for a bisection of each.
 std::vector<v1::RangeAnswer> answers_by_target(RangeQuestion& question, const Design& design,
                                                const Event& event) {
-  constexpr std::size_t kFewTargets = 6;
+  constexpr std::size_t kFewTargets = 12;
   if (!event) return {};
   const Result<EventCases> cases = event(design);
   if (!cases) return {};

@@ -50,7 +50,13 @@ Status GameDays::take_stop_from_cluster() {
   const std::optional<ObjectName> map = map_for_stop(config_.cluster());
   if (!map) return Ok{};
   const Result<KubeApi::Json> saved = cluster_->api().get(*map);
-  if (!saved) return lacks_map_for_stop(saved.error()) ? Status(Ok{}) : saved.error();
+  if (!saved && lacks_map_for_stop(saved.error())) return Ok{};
+  // The controller must still start, to revert what its predecessor has left.
+  if (!saved) {
+    return store_.set_stop(StandingStop{
+        .by = "the controller",
+        .reason = "it could not read whether an earlier stop stands; " + saved.error().message});
+  }
   const StandingStop stop{.by = kubernetes::text(kubernetes::at(*saved, {"data", "by"})),
                           .reason = kubernetes::text(kubernetes::at(*saved, {"data", "reason"}))};
   return stop.by.empty() ? Status(Ok{}) : store_.set_stop(stop);

@@ -44,6 +44,13 @@ KeyedNodes entries_of(const chokepoint::Node& node) {
   return entries;
 }
 
+bool has_anchor_or_alias(std::string code) {
+  static const RE2 quoted(R"((^|[:,\[{-])\s*("(\\.|[^"\\])*"|'(''|[^'])*'))");
+  static const RE2 anchor_or_alias(R"((^|[\s\[{,])[&*]\S)");
+  RE2::GlobalReplace(&code, quoted, "\\1");
+  return RE2::PartialMatch(code, anchor_or_alias);
+}
+
 class LayoutReader {
  public:
   LayoutReader(std::string_view text, const Marks& marks)
@@ -66,7 +73,6 @@ class LayoutReader {
   }
 
   void read_below(const FieldPath& parent) {
-    static const RE2 anchor_or_alias(R"((^|[\s\[{,])[&*]\S)");
     for (const chokepoint::Entry& entry : editor_.find(parent)->node->entries) {
       const FieldPath path = below(parent, entry.key);
       const std::string key = dotted_path(path);
@@ -84,7 +90,7 @@ class LayoutReader {
         end += line.size();
         const auto [code, comment] =
             split_comment(std::string_view(line).substr(0, line.find('\n')));
-        found.is_shared |= RE2::PartialMatch(std::string(code), anchor_or_alias);
+        found.is_shared |= has_anchor_or_alias(std::string(code));
         const std::size_t first_word = std::min(comment.find_first_not_of("# "), comment.size());
         comments_[end] = comment.substr(first_word);
       }

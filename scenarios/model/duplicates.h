@@ -9,15 +9,17 @@
 namespace chokepoint {
 
 // Most retried calls are reads, so only a statement counts: `idempotent: false`, or an
-// `idempotency_key` in the retries of a call to it. The alternatives of a choice inherit that.
+// `idempotency_key` in the retries of a call to it. A key that a caller sends with all its calls
+// does not tell which of them write. The alternatives of a choice inherit the statement.
 inline bool must_run_calls_once(const v1::Scenario& scenario, const std::string& name) {
   const v1::Component& spec = scenario.components().at(name);
   if (spec.has_idempotent()) return !spec.idempotent();
   return std::ranges::any_of(scenario.components(), [&](const auto& entry) {
     const auto& [caller, other] = entry;
     const auto mentions_key = [&](const v1::Need& need) {
-      return need.name() == name &&
-             (need.has_retries() ? need.retries() : other.retries()).has_idempotency_key();
+      if (need.name() != name) return false;
+      if (need.has_retries()) return need.retries().has_idempotency_key();
+      return other.retries().has_idempotency_key() && !other.retries().idempotency_key();
     };
     return std::ranges::any_of(other.needs(), mentions_key) ||
            (std::ranges::contains(other.one_of(), name, &v1::Choice::name) &&

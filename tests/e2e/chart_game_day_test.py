@@ -124,17 +124,28 @@ class ChartGameDay(unittest.TestCase):
                                 "--probe", "buy=http://web.shop/catalogue/57a98d98e4b00679b4a830af")
         self.assertNotIn("seems to contain a secret", done.stdout)
 
+    def replace_controller(self) -> None:
+        (controller,) = [one for one in self.cluster.daemons if one.args[0].name == "chokepoint-controller"]
+        controller.terminate()
+        controller.wait()
+        self.cluster.daemons.remove(controller)
+        shutil.rmtree(self.folder / "history")
+        self.cluster.start("controller")
+        self.assertTrue(wait(lambda: self.run_command("agents").returncode == 0, PATIENCE))
+
     def test_the_stop_and_its_lift_outlive_the_pod(self) -> None:
         for words, is_stopped in ((("stop", "--reason", "a real outage"), True), (("lift",), False)):
             self.assertEqual(self.run_command(*words).returncode, 0)
-            (controller,) = [one for one in self.cluster.daemons if one.args[0].name == "chokepoint-controller"]
-            controller.terminate()
-            controller.wait()
-            self.cluster.daemons.remove(controller)
-            shutil.rmtree(self.folder / "history")
-            self.cluster.start("controller")
-            self.assertTrue(wait(lambda: self.run_command("agents").returncode == 0, PATIENCE))
+            self.replace_controller()
             self.assertEqual("a real outage" in self.run_command("list").stdout, is_stopped)
+
+    def test_a_controller_that_cannot_read_the_stop_starts_stopped(self) -> None:
+        self.cluster.is_stop_unreadable = True
+        self.replace_controller()
+        self.cluster.is_stop_unreadable = False
+        self.assertIn("whether an earlier stop stands", self.run_command("list").stdout)
+        self.assertEqual(self.run_command("lift").returncode, 0)
+        self.assertNotIn("whether an earlier stop stands", self.run_command("list").stdout)
 
     def test_only_agents_may_have_more_than_64_connections_with_one_certificate(self):
         import grpc

@@ -83,6 +83,7 @@ class MockCluster:
         self.rights, self.used, self.changes, self.waiting = rights_in(chart), set(), [], []
         self.lock, self.requests, self.births, self.daemons = threading.RLock(), 0, 0, []
         self.events, self.limited_at, self.stop_map = [], None, {}
+ self.is_stop_unreadable = False
         self.objects = {kind: {} for kind in KINDS}
         self.add("nodes", "node-1", {"topology.kubernetes.io/zone": "zone-a"})
         self.add("services", "web", spec={"clusterIP": SERVICE, "selector": {"app": "web"},
@@ -183,6 +184,8 @@ class MockCluster:
         if right not in self.rights:
             return 403, {"message": f"forbidden: {right}"}
         if (space, name) == ("chokepoint", "chokepoint-stop"):
+            if self.is_stop_unreadable:
+                return 500, {"message": "etcd is unavailable"}
             merge(self.stop_map, body)
             return 200, self.stop_map
         with self.lock:

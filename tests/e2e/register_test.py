@@ -85,6 +85,13 @@ class Register(Workspace):
                     web=web | {"scheduling": {"apart": True, "readiness": False}})
         self.assertEqual({row["cause"] for row in self.rows()}, {"no disruption budget", "no readiness check"})
 
+    def test_a_deploy_and_a_lost_node_name_what_stops_all_replicas(self):
+        self.design([{"name": "node", "every": "1y", "phases": [{"node_down": "any workload", "for": "1h"}]},
+                     {"name": "deploy", "every": "1y", "phases": [{"new_version": "any deployment"}]}],
+                    web={"replicas": 2, "startup": "3min", "scheduling": {"apart": False, "moves_after": "5min"},
+                         "rollout": {"max_unavailable": "100%", "max_surge": 0}})
+        self.assertEqual({row["cause"] for row in self.rows()}, {"replicas share a node", "too many replaced at once"})
+
     def test_a_vendor_in_a_place_is_still_one_provider(self):
         self.design(pay={"type": "external", "in": ["a", "b"]})
         self.assertEqual(self.rows()[0]["cause"], "one provider")

@@ -295,6 +295,13 @@ class Folders(FileGate):
             self.save("new/compose.override.yaml", f"services:\n  db:\n    volumes: {volumes}\n")
             self.search("new", "old", 1)
 
+    def test_the_data_of_a_store_is_told_from_its_other_folders(self):
+        for image, data, other in (("mysql", "/var/lib/mysql", "/var/lib/mysql-files"),
+                                   ("apache/kafka", "/tmp/kraft-combined-logs", "/var/log/kafka")):
+            store = COMPOSE + f'  db: {{image: {image}, volumes: ["data:{data}", "./other:{other}"]}}\n'
+            self.edited({"compose.yaml": store}, 1, f'"data:{data}", ', "")
+            self.edited({"compose.yaml": store}, 0, f', "./other:{other}"', "")
+
     def test_a_new_part_on_a_known_node_is_no_new_weakness(self):
         self.simulate_fully()
         more = "".join(f"  ml-worker-{n}: {{<<: *worker, command: work ml}}\n" for n in (1, 2))

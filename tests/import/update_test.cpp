@@ -96,6 +96,7 @@ TEST(ImportAgain, UpdatesItsOwnValuesInAnyLayout) {
   const Draft later = database({{{"needs", "disk"}, "{}"}, {{"needs", "keys"}, "{}"}});
   for (const char* entry :
        {"  db: {type: database, standby: {in: b}, needs: disk, data: 2GB}  # mine\n",
+        "  db: {title: 'A &co', type: database, standby: {in: b}, needs: disk, data: 2GB} # mine\n",
         "  db: {\n    type: database, standby: { in: b },\n    # mine\n    needs: [disk], data: "
         "2GB}\n",
         "  db:\n    type: database\n    standby:\n      in: b\n    needs:\n    - disk  # mine\n"

@@ -187,10 +187,15 @@ v1::SearchRun TrialRunner::judge(const Trial& trial, const Job& job,
   v1::Harm harm = judge_run(judged, found, usual, judging);
   if (result.failing_shares && trial.spare_work > 0 && !is_at_rest)
     extrapolate_harm(judged, found, usual, *result.failing_shares, judging, harm);
-  // A brief slowdown only tests the recovery. No design could avoid its own slow answers.
+  // A brief slowdown only tests the recovery and a stated `rto`. No design could avoid its own slow
+  // answers.
+  const auto misses_rto = [](const v1::CapabilityHarm& one) {
+    return one.has_rto_s() && one.outage_s() > one.rto_s();
+  };
   const bool has_passed =
       std::ranges::contains(trial.failures, kinds::kBriefSlowdown, &v1::Candidate::kind) &&
-      !result.failing_shares && impaired_aftermath_of(job.scenario, record) <= kDefaultRto;
+      !result.failing_shares && impaired_aftermath_of(job.scenario, record) <= kDefaultRto &&
+      std::ranges::none_of(harm.capabilities(), misses_rto);
   if (has_passed) harm.clear_capabilities();
   v1::SearchRun run = observe_run(job.scenario, record, found, harm, judging);
   if (harm.is_extrapolated()) extrapolate_components(judged, run);

@@ -20,6 +20,7 @@
 #include "scenarios/model/connection_pools.h"
 #include "scenarios/model/defaults.h"
 #include "scenarios/model/defects.h"
+#include "scenarios/model/scheduling.h"
 #include "scenarios/model/standbys.h"
 #include "scenarios/model/stored_data.h"
 #include "scenarios/model/zones.h"
@@ -262,8 +263,7 @@ class FlawNamer {
     if (takes_a_replica && spec.replicas().most() == 1 && !spec.has_standby())
       return hit_ + " has 1 replica";
     if (fault_.has_new_version())
-      return spec.has_scheduling() && !spec.scheduling().readiness() ? "no readiness check"
-                                                                     : "too many replaced at once";
+      return waits_for_readiness(spec) ? "too many replaced at once" : "no readiness check";
     if (fault_.has_node_drain() && !spec.scheduling().has_disruption_budget())
       return "no disruption budget";
     if (fault_.has_node_down() && !spec.scheduling().apart()) return "replicas share a node";

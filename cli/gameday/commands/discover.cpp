@@ -159,11 +159,12 @@ class SeenDrafts {
         "Give each capability in {} its objectives, such as\n"
         "  slo: {{target: 99.9%, rto: 15s, p95: 1s}}\n"
         "Then read the plan, and leave out --dry-run to play it:\n"
-        "  chokepoint gameday run {} --against {}{} --dry-run\n",
+        "  chokepoint gameday run {} --against {}{} --dry-run\n{}",
         fmt::join(written_, ", "), arguments_.folder,
         kept_.empty() ? "" : fmt::format("; kept {}", fmt::join(kept_, ", ")),
         controller::kSeenScenarioFile, shell_quoted(path(controller::kSeenScenarioFile)),
-        shell_quoted(path(controller::kFirstDaysFile)), flags);
+        shell_quoted(path(controller::kFirstDaysFile)), flags,
+        flags.contains("***") ? "The asterisks hide what may be a secret. Type it again.\n" : "");
   }
 
  private:

@@ -175,13 +175,15 @@ TEST(LateAnswers, MakeDuplicatesIfOnlyUsersLackAKey) {
       kSlowPayments, kChanceOfSlowPayments);
 }
 
-TEST(LateAnswers, CountWhereTheCallerStatesTheKeyForAllItsCalls) {
-  const v1::Scenario design = load(R"(
-scenario: shop
-components: {web: {retries: {attempts: 2, idempotency_key: false}, needs: payment}, payment: {}}
-capabilities: {buy: web}
-)");
-  EXPECT_TRUE(must_run_calls_once(design, "payment"));
+TEST(LateAnswers, CountWhereTheCallerDeniesAKeyForAllItsCallsButNotWhereItAddsOne) {
+  const auto with_key = [](const std::string& key) {
+    return load(
+        "scenario: shop\ncapabilities: {buy: web}\ncomponents:\n  catalog: {}\n"
+        "  web: {needs: catalog, retries: {attempts: 2, idempotency_key: " +
+        key + "}}\n");
+  };
+  EXPECT_TRUE(must_run_calls_once(with_key("false"), "catalog"));
+  EXPECT_FALSE(must_run_calls_once(with_key("true"), "catalog"));
 }
 
 TEST(LateAnswers, MakeNoneOtherwise) {
