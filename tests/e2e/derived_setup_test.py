@@ -316,7 +316,8 @@ class Discovered(InNamespaces):
         self.assertIn("Drift: new call web → reviews", said)
         self.assertGreater(int(self.game_day(f"series/{vendor}-slow")["impacts"][0]["count"]), 0)
 
-        said += self.command(*init)
+        said += self.command(*init, f"--probe=browse=http://127.0.0.1:8000/browse?token={SECRET}")
+        self.assertIn("The asterisks hide", said)
         scenario = yaml.safe_load(draft.read_text())
         self.assertIn("reviews", scenario["components"]["web"]["needs"])
         self.assertEqual(scenario["capabilities"]["buy"]["slo"]["rto"], "5s")

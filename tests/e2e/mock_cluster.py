@@ -83,7 +83,7 @@ class MockCluster:
         self.rights, self.used, self.changes, self.waiting = rights_in(chart), set(), [], []
         self.lock, self.requests, self.births, self.daemons = threading.RLock(), 0, 0, []
         self.events, self.limited_at, self.stop_map = [], None, {}
- self.is_stop_unreadable = False
+        self.is_stop_unreadable = False
         self.objects = {kind: {} for kind in KINDS}
         self.add("nodes", "node-1", {"topology.kubernetes.io/zone": "zone-a"})
         self.add("services", "web", spec={"clusterIP": SERVICE, "selector": {"app": "web"},

@@ -78,6 +78,19 @@ class ColdCache(Workspace):
         self.assertNotIn("risk", judgement["harm"])
 
 
+class BriefSlowdown(Workspace):
+    def test_it_must_keep_a_stated_rto(self):
+        for rto, answer in (("10s", "ANSWER_FAILS"), ("5min", "ANSWER_HOLDS")):
+            self.write("shop.yaml", {
+                "scenario": "shop",
+                "components": {"web": {"needs": {"api": {"timeout": "1s", "retries": 5}}},
+                               "api": {"replicas": 6, "capacity": "10/s", "queue_limit": 2}},
+                "capabilities": {"buy": {"needs": "web", "slo": {"target": "99%", "rto": rto}}},
+                "users": {"people": {"rate": "20/s", "uses": "buy"}}})
+            record = json.loads(self.chokepoint("run", "shop.yaml", "--fault", "brief slowdown:api", "--json").stdout)
+            self.assertEqual(record["judgement"]["answer"], answer)
+
+
 class Standby(Workspace):
     def test_a_standby_that_would_run_out_of_memory_too_does_not_hold(self):
         db = {"type": "database", "in": "a", "standby": {"in": "b"}, "crashes_above": 20, "startup": "5min",
