@@ -40,7 +40,8 @@ class RangeAnswers(DayWorkspace):
     def test_a_zone_that_always_fails_does_not_hide_the_limit_of_the_others(self) -> None:
         self.write("zones.yaml", {
             "scenario": "zones", "places": ["a", "b", "c"], "capabilities": {"buy": "web"},
-            "components": {"web": {"in": ["a", "b", "c"], "replicas": 6, "capacity": "20/s", "needs": "db"}, "db": {"in": "a", "replicas": 1}},
+            "components": {"web": {"in": ["a", "b", "c"], "replicas": 6, "capacity": "20/s", "needs": "db"},
+                           "db": {"in": "a", "replicas": 1}},
             "users": {"people": {"rate": "70/s", "uses": "buy"}},
             "faults": {"zone": {"at": "5min", "for": "30min", "down": "any zone"}}})
         for event in (["--fault=zone"], ["--against=design-review", "--day=zone-lost"]):
