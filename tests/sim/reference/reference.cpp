@@ -8,7 +8,7 @@
 // - A repeated message keeps its shard, but draws fractional `calls` and shares anew.
 // - A breaker judges each window at its end.
 // - `failing` answers after the work, and `slow` holds the worker.
-// The replica that a fault hits has its own pool for the whole run, and the network has no delay.
+// Each replica is one pool, and the network has no delay.
 
 #include <algorithm>
 #include <cmath>
@@ -111,8 +111,7 @@ class Simulator {
     if (design_.fault && design_.fault->target == id) {
       hit = design_.fault->one_replica ? 1 : replicas;
     }
-    if (hit > 0) add_pool(id, hit).is_hit = true;
-    if (hit < replicas) add_pool(id, replicas - hit);
+    for (int replica = 0; replica < replicas; ++replica) add_pool(id, 1).is_hit = replica < hit;
   }
 
   Pool& add_pool(std::size_t id, double replicas) {
@@ -161,14 +160,16 @@ class Simulator {
     events_.after(fault.at + fault.lasts, [this] { active_ = Fault{}; });
     if (fault.effect != Effect::kDown) return;
     const Component& service = design_.components[fault.target];
-    Pool* pool = states_[fault.target].pools.at(0);
-    events_.after(fault.at, [this, pool] { crash(*pool); });
-    events_.after(fault.at + std::min(service.detection, fault.lasts),
-                  [pool] { pool->passes_checks = false; });
-    events_.after(fault.at + fault.lasts + service.startup, [this, pool] {
-      pool->running = pool->passes_checks = true;
-      fetch(pool->component);
-    });
+    for (Pool* pool : states_[fault.target].pools) {
+      if (!pool->is_hit) continue;
+      events_.after(fault.at, [this, pool] { crash(*pool); });
+      events_.after(fault.at + std::min(service.detection, fault.lasts),
+                    [pool] { pool->passes_checks = false; });
+      events_.after(fault.at + fault.lasts + service.startup, [this, pool] {
+        pool->running = pool->passes_checks = true;
+        fetch(pool->component);
+      });
+    }
   }
 
   void crash(Pool& pool) {
