@@ -236,10 +236,9 @@ struct Servers {
   }
 };
 
-// Similar replicas that share their queues.
+// One replica, with its own queues.
 struct Pool {
   std::size_t component = 0;
-  double replicas = 0;
   bool is_hit = false;  // by the fault
   bool running = true;
   bool passes_checks = true;

@@ -8,7 +8,7 @@
 // - A repeated message keeps its shard, but draws fractional `calls` and shares anew.
 // - A breaker judges each window at its end.
 // - `failing` answers after the work, and `slow` holds the worker.
-// Each replica is one pool, and the network has no delay.
+// The network has no delay.
 
 #include <algorithm>
 #include <cmath>
@@ -111,19 +111,18 @@ class Simulator {
     if (design_.fault && design_.fault->target == id) {
       hit = design_.fault->one_replica ? 1 : replicas;
     }
-    for (int replica = 0; replica < replicas; ++replica) add_pool(id, 1).is_hit = replica < hit;
+    for (int replica = 0; replica < replicas; ++replica) add_pool(id).is_hit = replica < hit;
   }
 
-  Pool& add_pool(std::size_t id, double replicas) {
+  Pool& add_pool(std::size_t id) {
     const Component& service = design_.components[id];
     Pool& pool = pools_.emplace_back();
     pool.component = id;
-    pool.replicas = replicas;
-    pool.rate_limit = TokenBucket(replicas * service.rate_limit);
-    pool.threads.count = replicas * service.threads;
-    pool.threads.most_waiting = replicas * service.backlog;
-    pool.workers.count = replicas * service.workers;
-    pool.workers.most_waiting = replicas * service.queue_limit;
+    pool.rate_limit = TokenBucket(service.rate_limit);
+    pool.threads.count = service.threads;
+    pool.threads.most_waiting = service.backlog;
+    pool.workers.count = service.workers;
+    pool.workers.most_waiting = service.queue_limit;
     pool.free_slots = pool.threads.count;
     if (std::isinf(service.threads) && std::isfinite(service.workers)) {  // Little's law
       pool.free_slots = std::ceil(pool.workers.count * service.usual / service.takes - 1e-6);
@@ -251,13 +250,11 @@ class Simulator {
 
   // Round robin over the replicas that pass their checks.
   static Pool* balance(State& service) {
-    double replicas = 0;
-    for (const Pool* pool : service.pools) replicas += pool->passes_checks ? pool->replicas : 0;
-    if (replicas == 0) return nullptr;
-    double turn = static_cast<double>(service.replica_turn++ % static_cast<std::size_t>(replicas));
+    const auto healthy = std::ranges::count_if(service.pools, &Pool::passes_checks);
+    if (healthy == 0) return nullptr;
+    std::size_t turn = service.replica_turn++ % static_cast<std::size_t>(healthy);
     for (Pool* pool : service.pools) {
-      turn -= pool->passes_checks ? pool->replicas : 0;
-      if (turn < 0) return pool;
+      if (pool->passes_checks && turn-- == 0) return pool;
     }
     return nullptr;
   }
