@@ -14,7 +14,6 @@
 #include "analysis/design/failures/redundancy.h"
 #include "analysis/design/failures/slowdowns.h"
 #include "analysis/design/failures/staged_faults.h"
-#include "analysis/design/failures/target_kinds.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/scheduling.h"
@@ -53,13 +52,11 @@ Targets distinct_replicas(const TargetSite& site) {
   return replicas;
 }
 
-// Without a described rollout, a bad version is the crash of all replicas. It differs from that
-// crash for a service with a standby, which gets the release too.
-Targets if_release_differs(const TargetSite& site) {
+// Without a described rollout, a bad version is the crash of all replicas.
+Targets if_rolled_out(const TargetSite& site) {
   const v1::Rollout& rollout = site.spec.rollout();
   return itself_if(mean_of(rollout.over()) > 0 || rollout.has_every() || rollout.has_canary() ||
-                       rollout.keeps_old() ||
-                       (site.spec.has_standby() && main_kind_of(site.spec) == TargetKind::service),
+                       rollout.keeps_old(),
                    site);
 }
 
@@ -223,7 +220,7 @@ constexpr std::array kFailureKinds = std::to_array<FailureKind>({
      .state = v1::STATE_BAD_VERSION,
      .event = events::kRelease,
      .verb = "gets a bad version",
-     .targets = if_release_differs},
+     .targets = if_rolled_out},
     {.id = kinds::kEmpty,
      .state = v1::STATE_EMPTY,
      .verb = "loses its content",

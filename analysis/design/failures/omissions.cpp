@@ -4,6 +4,7 @@
 
 #include "analysis/design/failures/events.h"
 #include "analysis/design/failures/gray_failures.h"
+#include "analysis/design/failures/target_kinds.h"
 #include "scenarios/model/names.h"
 
 namespace chokepoint::sim {
@@ -14,6 +15,10 @@ std::vector<std::string> omitted_faults(const v1::Scenario& scenario) {
     return equal_zone(scenario, place).empty() && !holds_everything(scenario, place);
   };
   const auto is_cooled = [](const auto& entry) { return entry.second.has_cooling(); };
+  // Elsewhere, such a release is the crash of all replicas, which is tried.
+  const auto is_service_with_standby = [](const auto& entry) {
+    return entry.second.has_standby() && main_kind_of(entry.second) == TargetKind::service;
+  };
   std::vector<std::string> words = {"errors in only some answers", "one broken connection",
                                     "the loss of a share of the replicas"};
   if (!names.of(Kind::place).empty()) words.emplace_back("one rack that loses power");
@@ -24,6 +29,8 @@ std::vector<std::string> omitted_faults(const v1::Scenario& scenario) {
   if (std::ranges::any_of(scenario.places(), is_cooled)) words.emplace_back("overheating");
   if (!names.of(Kind::software).empty())
     words.emplace_back("other faults of software than a crash");
+  if (std::ranges::any_of(scenario.components(), is_service_with_standby))
+    words.emplace_back("a bad release without a 'rollout'");
   words.insert(words.end(), {"a hang that passes health checks", "other lengths of delay",
                              "a whole component that is slow, but faster than its timeouts"});
   return words;

@@ -7,7 +7,6 @@
 #include <map>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "analysis/design/failures/events.h"
 #include "analysis/play/words/titles.h"
@@ -94,7 +93,7 @@ TEST(FailureKinds, EachIsTriedWithItsTitleItsEventAndAFault) {
   }
 }
 
-TEST(FailureKinds, ABadReleaseReachesTheStandbyOfAServiceButNotAnotherVendor) {
+TEST(FailureKinds, AStandbyAddsNoBadReleaseButTheReviewSaysThatItTriedNone) {
   const v1::Scenario design = load(R"(
 scenario: releases
 places: {a: {}, b: {}}
@@ -105,11 +104,9 @@ capabilities: {buy: web}
 )");
   const auto report = search(design, {.max_failures = 1, .max_runs = 1});
   ASSERT_TRUE(report);
-  std::vector<std::string> released;
-  for (const v1::Candidate& one : report->candidates()) {
-    if (one.kind() == kinds::kBadVersion) released.push_back(one.name());
-  }
-  EXPECT_THAT(released, testing::ElementsAre("web"));
+  for (const v1::Candidate& one : report->candidates()) EXPECT_NE(one.kind(), kinds::kBadVersion);
+  EXPECT_THAT(report->caveats(),
+              testing::Contains(testing::HasSubstr("a bad release without a 'rollout'")));
 }
 
 }  // namespace
