@@ -53,6 +53,7 @@ Status GameDays::take_stop_from_cluster() {
   if (!saved && lacks_map_for_stop(saved.error())) return Ok{};
   // The controller must still start, to revert what its predecessor has left.
   if (!saved) {
+    if (const auto own = store_.stop(); own && *own) return Ok{};
     return store_.set_stop(StandingStop{
         .by = "the controller",
         .reason = "it could not read whether an earlier stop stands; " + saved.error().message});

@@ -124,12 +124,13 @@ class ChartGameDay(unittest.TestCase):
                                 "--probe", "buy=http://web.shop/catalogue/57a98d98e4b00679b4a830af")
         self.assertNotIn("seems to contain a secret", done.stdout)
 
-    def replace_controller(self) -> None:
+    def replace_controller(self, keeps_history: bool = False) -> None:
         (controller,) = [one for one in self.cluster.daemons if one.args[0].name == "chokepoint-controller"]
         controller.terminate()
         controller.wait()
         self.cluster.daemons.remove(controller)
-        shutil.rmtree(self.folder / "history")
+        if not keeps_history:
+            shutil.rmtree(self.folder / "history")
         self.cluster.start("controller")
         self.assertTrue(wait(lambda: self.run_command("agents").returncode == 0, PATIENCE))
 
@@ -146,6 +147,14 @@ class ChartGameDay(unittest.TestCase):
         self.assertIn("whether an earlier stop stands", self.run_command("list").stdout)
         self.assertEqual(self.run_command("lift").returncode, 0)
         self.assertNotIn("whether an earlier stop stands", self.run_command("list").stdout)
+
+    def test_an_unreadable_stop_replaces_no_stop_in_the_store(self) -> None:
+        self.assertEqual(self.run_command("stop", "--reason", "a real outage").returncode, 0)
+        self.cluster.is_stop_unreadable = True
+        self.replace_controller(keeps_history=True)
+        self.cluster.is_stop_unreadable = False
+        self.assertIn("a real outage", self.run_command("list").stdout)
+        self.assertEqual(self.run_command("lift").returncode, 0)
 
     def test_only_agents_may_have_more_than_64_connections_with_one_certificate(self):
         import grpc
