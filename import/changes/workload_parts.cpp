@@ -96,7 +96,7 @@ void add_pod_rules(const Component& component, Part& part) {
 // Whether a store can keep its data there. An anonymous volume is lost with `docker compose down`.
 bool keeps_data(const manifests::Mount& mount) {
   static const RE2 file_name(R"(\.[A-Za-z]+/?$)");
-  static const RE2 kafka_log("(kafka|kraft[a-z-]*)-logs");
+  static const RE2 kafka_log("(kafka|kraft[a-z-]*)-logs");  // Kafka's data, despite the name
   const bool is_for_other_files =
       RE2::PartialMatch(mount.target, file_name) ||
       words::has_word(mount.target,
