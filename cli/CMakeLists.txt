@@ -35,7 +35,7 @@ set_source_files_properties(${flag_sources} app.cpp terminal/complete.cpp termin
 add_executable(chokepoint main.cpp)
 # Of each template, the linker keeps the first copy. So the libraries that every build optimizes come first.
 target_link_libraries(chokepoint PRIVATE chokepoint::traffic chokepoint::sim chokepoint::solvers chokepoint::judge
-  chokepoint::scenarios chokepoint::cli chokepoint::warnings)
+  chokepoint::scenarios chokepoint::schema chokepoint::cli chokepoint::warnings)
 
 set_target_properties(chokepoint PROPERTIES
   CHOKEPOINT_IN_SHORT "predicts outages and finds single points of failure")

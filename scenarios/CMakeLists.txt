@@ -75,6 +75,9 @@ add_library(chokepoint_calls STATIC ${services} ${service_files})
 set_target_properties(chokepoint_schema chokepoint_calls PROPERTIES UNITY_BUILD OFF)
 # Four programs contain the generated code, so it decides the size of the archive.
 target_compile_options(chokepoint_schema PRIVATE $<$<CONFIG:Release>:-Os>)
+if(CHOKEPOINT_QUICK)
+  target_compile_options(chokepoint_schema PRIVATE -O1)  # each run copies its scenario and writes a record
+endif()
 add_custom_target(chokepoint_generated DEPENDS ${proto_headers} ${service_files})
 target_link_libraries(chokepoint_calls PUBLIC chokepoint::schema chokepoint::grpc)
 
