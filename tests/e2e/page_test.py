@@ -101,6 +101,7 @@ def without_measured_layout(text):
     """On a slow machine, a game day corrects its prediction, and tells that in a further part, `differences`."""
     text = re.sub(" +", " ", text)  # the longest title sets the width of a column
     text = re.sub(r"^(With --details: ).*tables$", r"\1tables", text, flags=re.M)
+    text = re.sub(r"the slowest answers of (\S+) take", r"\1 answers in", text)  # whichever figure is clearer
     # The rows of a comparison are in the order of their deviations.
     return re.sub(r"(?:predicted|corrected)( observed off by\n)((?: .*\n)+)",
                   lambda table: "predicted" + table[1] + "".join(sorted(table[2].splitlines(True))), text)

@@ -56,7 +56,12 @@ class Staging(unittest.TestCase):
     def up(self, *words):
         done = run("up", self.state, "--without-agents", *words)
         self.assertEqual(done.returncode, 0, done.stderr)
+        self.find_keeper()
+
+    def find_keeper(self):
         self.keeper = json.loads((self.state / "keeper.json").read_text())
+        # Once nothing holds the namespace, another test can get its number.
+        self.enterContext(open(f"/proc/{self.keeper['pid']}/ns/pid", "rb"))
 
     def answers(self):
         said = run("status", self.state).stdout
@@ -149,7 +154,7 @@ class Staging(unittest.TestCase):
         self.assertTrue(wait(lambda: any((self.state / "run").glob("*-book-*.pid")), 10))
         starting.kill()
         starting.wait()
-        self.keeper = json.loads((self.state / "keeper.json").read_text())
+        self.find_keeper()
         self.assertGreater(len(self.left()), 0)
         done = run("down", self.state)
         self.assertEqual(done.returncode, 0, done.stderr)

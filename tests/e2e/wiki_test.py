@@ -45,7 +45,7 @@ class Wiki(unittest.TestCase):
         self.assertIn(("read", "down"), [(one["subject"], one["state"]) for one in record["intervals"]])
         settings = json.loads(self.wiki("on", "a", "cat", "/etc/wiki/settings.json"))
         self.assertEqual(settings, {"config": {"Sitename": "Team wiki"}})
-        self.wiki("status")
+        self.wiki("restore")  # waits until each replica passes its checks again
 
 
 if __name__ == "__main__":
