@@ -22,6 +22,18 @@ chokepoint_test_options(
   Structure.IsWhatTheSimulatorDoes
   LABELS draws)
 chokepoint_test_options(
+  FailureSearch.FindsWhatTryingEverySetFinds
+  FindingFixes.LieOnTheChainsAndLessenTheHarmInDrawnDesigns
+  Fix.BreaksNoObjectiveThatHeldInDrawnDesigns
+  Laws.NoFixBreaksAnObjectiveThatHeld
+  Laws.RenamingAndReorderingChangeNoAnswerOfASearch
+  OutcomeLaws.ChainsAreStatedAndEndAtTheCapabilityOfTheirFinding
+  OutcomeLaws.PerfectWeakPartsLessenTheHarmOfALostPlace
+  OutcomeLaws.RewordingEverySentenceChangesNoDecision
+  OutcomeLaws.SearchAndRunGiveTheSameOfTheThreeAnswers
+  SearchCoverage.MissesNoSingleFailureThatARunFinds
+  LABELS further)
+chokepoint_test_options(
   Conditions.AHangingOptionalCallHoldsOnlyWithFewRetries
   Conditions.ALongTtlOnlyHidesAFailure
   Conditions.ARangeHoldsAtItsWorseEndAndFailsAtItsBetterOne
@@ -59,6 +71,6 @@ chokepoint_test_options(
 
 chokepoint_tests_need(chokepoint)
 chokepoint_script_test(Year.IntervalsContainClosedForms year/drawn_years.py ${program} --count 10 LABELS draws)
-chokepoint_script_test(Bands.MatchClosedForms play/run/commands_test.py ${program} LABELS long)
-set_property(TEST Bands.MatchClosedForms APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/lab)
+chokepoint_script_test(Bands.MatchClosedForms play/run/commands_test.py ${program} SHARES_RUNS
+  IMPORTS ${PROJECT_SOURCE_DIR}/lab LABELS long)
 chokepoint_test_options(IdealDefaults.* LABELS long)

@@ -20,7 +20,8 @@ chokepoint_script_test(Compatibility.FilesOfVersion09Open release_0_9_test.py SH
 chokepoint_script_test(Compatibility.ReportOpensEachKindOfResult result_kinds_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.ChangedMeaningsGetAWarning changed_meanings_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.PublicKeysRemainAndArePrinted public_keys_test.py SHARES_RUNS LABELS long)
-chokepoint_script_test(Compatibility.FindingsKeepTheirIds finding_ids_test.py SHARES_RUNS LABELS long)
+chokepoint_script_test(Compatibility.FindingsKeepTheirIds finding_ids_test.py SHARES_RUNS
+  IMPORTS ${PROJECT_SOURCE_DIR}/tests/e2e LABELS long further)
 chokepoint_script_test(Compatibility.ExitCodesRemain exit_codes_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.FilesOfVersion01Open release_0_1_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.FilesOpenUnderAnyName file_names_test.py SHARES_RUNS LABELS long)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import yaml
 from fixture import HERE, ReleasedFiles, finding_ids, fingerprints, read_json
+from further import usual_or_further
 
 FROZEN = yaml.safe_load((HERE / "released/ids-0.4.yaml").read_text())
 # Each form of id that version 0.4 writes. NAME has no colon.
@@ -33,7 +34,7 @@ class FindingIds(ReleasedFiles):
             self.assertTrue(any(re.fullmatch(kind.replace("NAME", "[^:]+"), one) for one in ids), kind)
 
     def test_ids_and_fingerprints_remain(self):
-        for name, case in FROZEN["cases"].items():
+        for name, case in list(FROZEN["cases"].items())[::usual_or_further(3, 1)]:
             with self.subTest(name):
                 line = f"search {write_input(case, 'design')} --sarif out.sarif"
                 if "baseline" in case:

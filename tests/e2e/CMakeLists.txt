@@ -17,11 +17,13 @@ chokepoint_test_options(
   Run.KeepsLinesWithinAHundredColumns
   RunFolder.HasTheSameBytesForTheSameSeed
   RunFolder.IsTakenBackWhenAFileGrowsTooLargeAfterTheRun
-  SearchCommand.FindsTheHallThatTheMarketHungOnAndThatAllRemediesDoNot
   SearchCommand.ListsThreeFindingsEachWithItsTestedFix
   Terminal.ShowsHowFarALongRunIs
   LABELS long)
-chokepoint_test_options(SearchCommand.CanBeAskedOfEveryScenarioOfTheLibrary LABELS extended)
+chokepoint_test_options(
+  SearchCommand.CanBeAskedOfEveryScenarioOfTheLibrary
+  SearchCommand.FindsTheHallThatTheMarketHungOnAndThatAllRemediesDoNot
+  LABELS extended)
 
 # The scripts, one file for each subject. Long tests that mostly wait begin early, and stand in two rows of
 # RESOURCE_LOCK, so that others compute beside them all the time. Those with PROCESSORS 4 measure real time, so they

@@ -8,6 +8,7 @@ import unittest
 from typing import Any
 
 import yaml
+from further import only_further
 from story_test import ROOT, Stories
 
 HELPS, IN_PART, NONE, HARMS = "EFFECT_HELPS", "EFFECT_HELPS_IN_PART", "EFFECT_NONE", "EFFECT_HARMS"
@@ -177,8 +178,8 @@ class Library(Pages):
     def test_a_variant_does_not_get_the_matrix_of_the_base(self) -> None:
         self.assertEqual(self.page("many-venues", "--variant", "second-cloud")["concentrations"], [])
 
+    @only_further
     def test_exchange_shows_which_remedy_helps_on_which_day(self) -> None:
-        self.timeout = None
         story = self.data("compare", "exchange", "--story")
         self.assertEqual(len(story["days"]), 9)
         # The zone, the name, the file, the provider, the signers, the cut, the cloud, the flaw and the users' keys.

@@ -3,6 +3,7 @@
 import unittest
 
 from day_workspace import VENDOR, DayWorkspace, database, service
+from further import only_further
 
 ZONE = {"down": "any zone", "for": "2h"}
 HANG = {"cut_off": "any vendor", "for": "1h"}
@@ -254,6 +255,7 @@ class Choice(DayWorkspace):
         self.assertLessEqual(len(headline.splitlines()), 3)
         self.assertEqual([row.split()[0] for row in rows.splitlines()[1:]], ["in-2", "in-4", "in-12", "in-30", "in-60"])
 
+    @only_further
     def test_the_exchange_ranks_its_seven_remedies_and_has_one_design_with_all(self):
         designs = self.table("exchange", "--day=contract-flaw", against="design-review")["designs"]
         self.assertEqual([one["name"] for one in designs], ["base", "multi-cloud", "base+hall", "base+distributed",
@@ -265,6 +267,7 @@ class Choice(DayWorkspace):
         self.assertIn("They have the same components", table["headline"])
         self.assertEqual(*(one["price"] for one in table["designs"]))
 
+    @only_further
     def test_each_remedy_of_the_exchange_has_a_gain_and_a_drawback(self):
         for variant, day in {"multi-cloud": "region-lost", "core-on-premises": "zone-lost", "bug-bounty": "contract-flaw",
                              "strict-multisig": "signers-deceived", "verified-bridge": "source-lies",

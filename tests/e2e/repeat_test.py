@@ -7,6 +7,7 @@ import shlex
 import unittest
 from unittest import mock
 
+from further import usual_or_further
 from workspace import Workspace
 
 PLACED = {"places": ["eu/a", "eu/b"], "faults": {}}
@@ -56,7 +57,7 @@ class Repeating(Workspace):
 
 class Library(Repeating):
     def test_the_first_findings_have_the_harm_of_the_search(self):
-        for name, count in ("may-2026", 3), ("recovery", 4), ("starter", 3), ("drift", 3), ("kelp", 4):
+        for name, count in [("starter", 3), ("drift", 3), *usual_or_further([], [("may-2026", 3), ("recovery", 4), ("kelp", 4)])]:
             self.assert_repeats_first_findings(name, count)
 
     def test_stolen_collateral_counts_once(self):

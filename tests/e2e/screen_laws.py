@@ -6,8 +6,9 @@ import unittest
 import xml.etree.ElementTree as ElementTree
 
 from day_workspace import DayWorkspace
+from further import usual_or_further
 
-SEEDS = range(6)
+SEEDS = range(usual_or_further(3, 6))
 WORDS = {"ANSWER_HOLDS": "holds", "ANSWER_FAILS": "FAILS", "ANSWER_UNKNOWN": "unknown"}
 DAYS = {"bad_days": "ours", "days": [
     {"name": "zone", "every": "4y", "phases": [{"down": "any zone", "for": "2h"}]},

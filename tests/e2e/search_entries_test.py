@@ -9,6 +9,7 @@ import subprocess
 import time
 import unittest
 
+from further import usual_or_further
 from search_changes_test import CLOUD, CLUSTER, SINGLE
 from workspace import PROGRAM, Workspace
 
@@ -277,7 +278,7 @@ class Law(Checkout):
             self.begin({"shop/" + file: old})
             self.save({"shop/" + file: new})
             alone = self.verdict()
-            for _ in range(int(os.environ.get("DRAWS", "2"))):
+            for _ in range(int(os.environ.get("DRAWS", usual_or_further(1, 2)))):
                 kind, (before, added) = draw.choice(list(surroundings(draw, file, old).items()))
                 with self.subTest(name, kind=kind, files=[*before, *added]):
                     self.begin({"shop/" + file: old} | before)

@@ -5,6 +5,7 @@ import shutil
 import unittest
 from pathlib import Path
 
+from further import only_further
 from workspace import Workspace
 
 LIBRARY = Path(__file__).parents[2] / "scenarios/library"
@@ -115,8 +116,8 @@ class Fix(Workspace):
         self.assertIn("holds: use-web within its limit of 1 min", [one["after"]["text"] for one in fix["outcomes"]])
         self.assertTrue(any(one["title"].endswith("(one instance)") for one in fix["outcomes"]), fix["outcomes"])
 
+    @only_further
     def test_survives_may_2026(self):
-        self.timeout = None
         shutil.copy(LIBRARY / "incidents/coinbase-use1-az4-2026.yaml", self.folder / "may.yaml")
         # Failures of these parts have nothing to do with that night, and take long to simulate.
         others = ("customers", "edge", "gateway", "auction", "cancel-only", "continuous-trading", "consumer-products",

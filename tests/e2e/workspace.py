@@ -19,9 +19,6 @@ SHOP = {
 
 
 class Workspace(unittest.TestCase):
-    # Ends a command that hangs. A test whose command computes for about a minute leaves that to ctest.
-    timeout = 120
-
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
@@ -32,5 +29,4 @@ class Workspace(unittest.TestCase):
         self.write("shop.yaml", SHOP | sections)
 
     def chokepoint(self, *words):
-        return subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, check=False,
-                              timeout=self.timeout)
+        return subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, check=False)

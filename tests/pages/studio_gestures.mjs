@@ -10,7 +10,8 @@ import { after, test } from 'node:test';
 import { load_together, require_from_pages } from './load.mjs';
 import { program, serve } from './studio_program.mjs';
 
-const [FIRST_SEED, LAST_SEED = FIRST_SEED] = (process.env.CHOKEPOINT_SEEDS ?? '1').split('..').map(Number);
+const SEEDS = process.env.CHOKEPOINT_SEEDS ?? (process.env.CHOKEPOINT_FURTHER ? '2..20' : '1');
+const [FIRST_SEED, LAST_SEED = FIRST_SEED] = SEEDS.split('..').map(Number);
 const GESTURES_A_FILE = 5;
 
 const page = await load_together([

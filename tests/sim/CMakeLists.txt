@@ -12,7 +12,6 @@ chokepoint_test_options(
   CommonCause.FourOfFiveFallOneByOne
   CommonCause.TwoOfFiveFallOneByOne
   KOfN.ThreeOfFiveAtNinetyPercent
-  Library.EveryPredictionIsMissedWhenItsMechanismIsChanged
   Library.TheSameSeedGivesTheSameBytesOnAnyNumberOfWorkers
   Overload.TheUsualAnswerIsThatOfExactTraffic
   ReusedProcess.GivesTheBytesOfANewOneInEveryCase
@@ -24,9 +23,12 @@ chokepoint_test_options(
   laws/shortcuts_test.cpp
   LABELS draws)
 # CI keeps the unused components of draw 11: their zone is lost while a computed cache fills.
-chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[6-9] Drawn/Equivalence.*/1[02-9] Drawn/Equivalence.[A-T]*/11
-  Drawn/Messages.*/[1-3][0-9] Cases.EachGetsTheRightAnswerWithAnotherSeed
+chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[3-9] Drawn/Equivalence.*/1[02-9] Drawn/Equivalence.[A-T]*/11
+  Drawn/Messages.*/[4-9] Drawn/Messages.*/[1-3][0-9] Cases.EachGetsTheRightAnswerWithAnotherSeed
+  Library.EveryPredictionIsMissedWhenItsMechanismIsChanged
   LABELS extended)
+chokepoint_test_options(Cases.NeedlessUpdatesChangeNothing Overload.TheUsualAnswerIsThatOfExactTraffic drawn_test.cpp
+  LABELS further)
 chokepoint_test_options(
   ColdCache.EndsALongOverloadWhenExactTrafficDoes
   Engine/AtEachPace.WhereAdvanceStopsChangesNothing/Exact
@@ -48,8 +50,8 @@ add_executable(reference_simulator reference/reference.cpp)
 target_compile_options(reference_simulator PRIVATE -O2)
 chokepoint_tests_need(chokepoint reference_simulator)
 set(pipelines reference/pipelines.py ${program} $<TARGET_FILE:reference_simulator>)
-chokepoint_script_test(Pipelines.AgreeWithTheReference ${pipelines} --count 40 LABELS draws)
-chokepoint_script_test(Pipelines.AgreeWithTheReferenceInFurtherDraws ${pipelines} --first 41 --count 200 LABELS extended)
+chokepoint_script_test(Pipelines.AgreeWithTheReference ${pipelines} --count 20 LABELS draws)
+chokepoint_script_test(Pipelines.AgreeWithTheReferenceInFurtherDraws ${pipelines} --first 21 --count 220 LABELS extended)
 set(priorities reference/priorities.py ${program} $<TARGET_FILE:reference_simulator>)
 chokepoint_script_test(Priorities.AgreeWithTheReference ${priorities} --count 20 LABELS draws)
 chokepoint_script_test(Priorities.AgreeWithTheReferenceInFurtherDraws ${priorities} --first 21 --count 280 LABELS extended)

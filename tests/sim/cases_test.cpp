@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <ranges>
 #include <vector>
 
 #include "analysis/judge/objectives.h"
+#include "tests/further.h"
 #include "tests/paths.h"
 #include "tests/sim/simulate.h"
 
@@ -23,9 +25,9 @@ std::vector<fs::path> files() {
   return found;
 }
 
-std::vector<Result<v1::RunRecord>> run_all(const RunOptions& options) {
+std::vector<Result<v1::RunRecord>> run_all(const RunOptions& options, int stride = 1) {
   std::vector<Job> jobs;
-  for (const fs::path& file : files()) {
+  for (const fs::path& file : files() | std::views::stride(stride)) {
     const LoadResult loaded = load_scenario(file);
     EXPECT_TRUE(loaded.errors.empty()) << format_errors(loaded.errors);
     jobs.push_back({.scenario = loaded.scenario, .options = options});
@@ -54,8 +56,9 @@ TEST(Cases, EachGetsTheRightAnswerWithAnotherSeed) { expect_all_met(run_all({.se
 
 // Updates that nobody needs change nothing, to the byte: states follow from effects and dates.
 TEST(Cases, NeedlessUpdatesChangeNothing) {
-  const auto usual = run_all({});
-  const auto updated = run_all({.update_every = 7.3});
+  const int stride = usual_or_further(4, 1);
+  const auto usual = run_all({}, stride);
+  const auto updated = run_all({.update_every = 7.3}, stride);
   ASSERT_EQ(usual.size(), updated.size());
   for (std::size_t index = 0; index < usual.size(); ++index) {
     ASSERT_TRUE(usual[index] && updated[index]);

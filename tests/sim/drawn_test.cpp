@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "sim/in_children.h"
+#include "tests/further.h"
 #include "tests/sim/drawn_scenario.h"
 #include "tests/sim/simulate.h"
 
@@ -32,11 +33,11 @@ std::string complaint_about(std::uint64_t seed) {
 }
 
 TEST(DrawnScenarios, RunToTheirEndAndGiveTheSameAgain) {
-  constexpr std::size_t kScenarios = 200;
   const char* first = std::getenv("CHOKEPOINT_DRAWN");
   const std::uint64_t begins = first == nullptr ? 1 : std::strtoull(first, nullptr, 10);
   in_children(
-      kScenarios, 2, [&](std::size_t index) { return complaint_about(begins + index); },
+      usual_or_further(60, 200), 2,
+      [&](std::size_t index) { return complaint_about(begins + index); },
       [&](std::size_t index, const Result<std::string>& complaint) {
         const std::string text = complaint ? *complaint : complaint.error().message;
         EXPECT_TRUE(text.empty()) << "seed " << begins + index << ": " << text;

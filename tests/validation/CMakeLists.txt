@@ -1,14 +1,13 @@
 # Predictions against the measurements of real servers.
 function(validation_test name)
-  chokepoint_script_test(Validation.${name} ${ARGN})
-  set_property(TEST Validation.${name} APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/lab)
+  chokepoint_script_test(Validation.${name} ${ARGN} IMPORTS ${PROJECT_SOURCE_DIR}/lab:${PROJECT_SOURCE_DIR}/tests/e2e)
 endfunction()
 
 chokepoint_tests_need(chokepoint)
 validation_test(ComputesFigures figures_test.py LABELS unit)
 validation_test(CountsOnlyProvedRuns proof_test.py LABELS unit)
 validation_test(SendsTheStatedTraffic load_test.py LABELS unit)
-validation_test(PredictsRecordedMeasurements recorded_test.py Predictions LABELS long TIMEOUT 1800)
+validation_test(PredictsRecordedMeasurements recorded_test.py Predictions LABELS long further TIMEOUT 1800)
 validation_test(EvidenceHasTheRightVerdicts recorded_test.py Evidence)
 
 add_executable(plain_run plain_run.cpp)

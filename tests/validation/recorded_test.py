@@ -6,6 +6,7 @@ import re
 import unittest
 from pathlib import Path
 
+from further import usual_or_further
 from validation import chance, figures, report
 from validation.case import all_cases
 from validation.measurement import Result
@@ -41,11 +42,13 @@ UPDATE = "run ./dev validate --recorded --csv > lab/validation/results.csv"
 
 
 class Predictions(unittest.TestCase):
+    cases = dict(list(CASES.items())[::usual_or_further(4, 1)]) | {"restart-loop": CASES["restart-loop"]}
+
     def test_only_the_known_figures_miss(self):
-        self.maxDiff = None
-        self.assertTrue(CASES)
-        misses = {name: figures.misses(predict(os.environ["CHOKEPOINT"], case), case.measured()) for name, case in CASES.items()}
-        self.assertEqual({name: wrong for name, wrong in misses.items() if wrong}, KNOWN_MISSES)
+        for name, case in self.cases.items():
+            with self.subTest(name):
+                misses = figures.misses(predict(os.environ["CHOKEPOINT"], case), case.measured())
+                self.assertEqual(misses, KNOWN_MISSES.get(name, []))
 
     def test_lost_writes_agree_within_a_quarter(self):
         cases = [case for case in CASES.values() if figures.LOST_WRITES in case.measured()]
@@ -56,7 +59,7 @@ class Predictions(unittest.TestCase):
                 self.assertAlmostEqual(predicted, real, delta=real / 4, msg=case.name)
 
     def test_relapses_are_about_as_frequent_as_on_real_servers(self):
-        found = {name: chance.relapses(os.environ["CHOKEPOINT"], case, case.measured()) for name, case in CASES.items()}
+        found = {name: chance.relapses(os.environ["CHOKEPOINT"], case, case.measured()) for name, case in self.cases.items()}
         self.assertTrue(0 < found["restart-loop"].simulated < len(chance.SEEDS), found["restart-loop"])
         self.assertEqual({name: str(odds) for name, odds in found.items() if odds and odds.p_value() < 0.05}, {})
 

@@ -14,6 +14,7 @@
 #   long      needs over about 3 s of processor time, a browser, Jupyter or a linter; ./dev test-long runs it
 #   draws     checks a law on many designs, and only computes, so CI runs it while other tests wait; implies `long`
 #   extended  further draws of such a law, which CI leaves out; implies `long`
+#   further   has further draws or designs, which it runs only as the extended test NAME.Further; see tests/further.h
 #   root      checks more as root, so ./dev test-system runs it too. A C++ test that calls geteuid gets it by itself.
 #   may-skip  can lack a privilege, so ./dev test-system runs it, unless it has passed in this build without root. The
 #             tests of a C++ file with GTEST_SKIP get it by themselves.
@@ -92,14 +93,14 @@ function(chokepoint_test_options)
   endforeach()
 endfunction()
 
-# chokepoint_script_test(NAME FILE [ARGUMENT...] [SHARES_RUNS] [OWN_PIDS] OPTIONS): a script for Python or Node.js.
+# chokepoint_script_test(NAME FILE [ARGUMENT...] [SHARES_RUNS] [OWN_PIDS] [IMPORTS PATH] OPTIONS): a script for Python or Node.js.
 # Its environment names the program in CHOKEPOINT, and the folder of all programs in CHOKEPOINT_BIN. Exit code 77
 # skips it. It has the label `e2e`, unless it has `unit`.
 #
 # With SHARES_RUNS, it uses the cache of runs, as users do. That is wrong if it compares two searches of one design, or
-# needs root. OWN_PIDS gives it a PID namespace, which ends all its processes with it.
+# needs root. OWN_PIDS gives it a PID namespace, which ends all its processes with it. IMPORTS is its PYTHONPATH.
 function(chokepoint_script_test name file)
-  cmake_parse_arguments(ARG "SHARES_RUNS;OWN_PIDS" "" "" ${ARGN})
+  cmake_parse_arguments(ARG "SHARES_RUNS;OWN_PIDS" IMPORTS "" ${ARGN})
   parse_test_options(${test_defaults} ${ARG_UNPARSED_ARGUMENTS})
   cmake_path(ABSOLUTE_PATH file NORMALIZE)
   set(interpreter ${SYSTEM_PYTHON})
@@ -109,7 +110,6 @@ function(chokepoint_script_test name file)
   if(ARG_OWN_PIDS)
     list(PREPEND interpreter unshare --pid --fork --kill-child --mount-proc)
   endif()
-  add_test(NAME ${name} COMMAND ${test_tools}/timed.sh ${name} ${interpreter} ${file} ${others})
 
   cmake_path(GET file PARENT_PATH folder)
   cmake_path(IS_PREFIX CMAKE_CURRENT_SOURCE_DIR ${folder} is_below)
@@ -123,10 +123,25 @@ function(chokepoint_script_test name file)
   endif()
   set(environment CHOKEPOINT=$<TARGET_FILE:chokepoint> CHOKEPOINT_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
                   PYTHONDONTWRITEBYTECODE=1 PYTHONNOUSERSITE=1)
-  set_tests_properties(${name} PROPERTIES LABELS "${labels}" ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77 ${properties})
-  if(ARG_SHARES_RUNS)
-    set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION CHOKEPOINT_CACHE=unset:)
+  if(ARG_IMPORTS)
+    list(APPEND environment PYTHONPATH=${ARG_IMPORTS})
   endif()
+  if(ARG_SHARES_RUNS)
+    list(APPEND properties ENVIRONMENT_MODIFICATION CHOKEPOINT_CACHE=unset:)
+  endif()
+  set(tests ${name})
+  if(further IN_LIST labels)
+    list(APPEND tests ${name}.Further)
+  endif()
+  foreach(test IN LISTS tests)
+    if(NOT test STREQUAL name)
+      list(APPEND labels extended long)
+      list(APPEND environment CHOKEPOINT_FURTHER=1)
+      list(APPEND properties TIMEOUT 3600)
+    endif()
+    add_test(NAME ${test} COMMAND ${test_tools}/timed.sh ${test} ${interpreter} ${file} ${others})
+    set_tests_properties(${test} PROPERTIES LABELS "${labels}" ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77 ${properties})
+  endforeach()
 endfunction()
 
 # chokepoint_tests_need(TARGET...): the calling folder's tests start these programs, so ./dev test FOLDER builds them.
@@ -147,7 +162,7 @@ endfunction()
 # chokepoint_optimized_first(PROGRAM): of each inline function, mold keeps the first copy, and tests are not optimized.
 # So the simulator's libraries come before the program's own objects.
 function(chokepoint_optimized_first program)
-  foreach(layer IN ITEMS traffic statistics sim solvers judge scenarios)
+  foreach(layer IN ITEMS traffic statistics sim solvers judge scenarios schema)
     target_link_options(${program} PRIVATE $<TARGET_FILE:chokepoint_${layer}>)
     target_link_libraries(${program} PRIVATE chokepoint_${layer})
   endforeach()

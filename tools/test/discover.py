@@ -63,13 +63,16 @@ def asks_for_user(test: Test, checkout: Path) -> bool:
 
 
 def ctest_lines(test: Test, program: Path, checkout: Path, rules: list[Rule]) -> Iterator[str]:
-    name = f"[=[{test.name}]=]"
     properties = [f"LABELS {test.file.parent}", r"SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=]",
                   *(rule.properties for rule in rules if test.matches(rule.pattern))]
     if can_skip(checkout / test.file):
         properties.append("LABELS root" if asks_for_user(test, checkout) else "LABELS may-skip")
-    yield f"add_test({name} [=[{TIMER}]=] {name} [=[{program}]=] [=[--gtest_filter={test.name}]=])\n"
-    yield f"set_tests_properties({name} PROPERTIES {' '.join(properties)})\n"
+    versions = {test.name: ""}
+    if "LABELS further" in " ".join(properties):
+        versions[f"{test.name}.Further"] = " LABELS extended LABELS long TIMEOUT 3600 ENVIRONMENT CHOKEPOINT_FURTHER=1"
+    for name, more in versions.items():
+        yield f"add_test([=[{name}]=] [=[{TIMER}]=] [=[{name}]=] [=[{program}]=] [=[--gtest_filter={test.name}]=])\n"
+        yield f"set_tests_properties([=[{name}]=] PROPERTIES {' '.join(properties)}{more})\n"
 
 
 def main() -> None:

@@ -25,6 +25,7 @@
 #include "scenarios/model/replicas.h"
 #include "sim/users/demand.h"
 #include "tests/analysis/judge/drawn_design.h"
+#include "tests/further.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -227,7 +228,7 @@ std::set<std::string> answers_of(const v1::Scenario& design, std::uint64_t seed,
 }
 
 TEST(Laws, RenamingAndReorderingChangeNoAnswerOfASearch) {
-  for (const std::uint64_t number : drawn_seeds(3)) {
+  for (const std::uint64_t number : drawn_seeds(usual_or_further(1, 3))) {
     const DrawnDesign drawn(number);
     if (!drawn.works_with_seeds(kSeedsForChance)) continue;
     const v1::Scenario design = drawn.load_with().scenario;
@@ -321,7 +322,7 @@ std::set<std::string> broken_in(const v1::Scenario& design, const v1::Candidate&
 
 TEST(Laws, NoFixBreaksAnObjectiveThatHeld) {
   int fixes = 0;
-  for (const std::uint64_t number : drawn_seeds(2)) {
+  for (const std::uint64_t number : drawn_seeds(usual_or_further(1, 2))) {
     const DrawnDesign drawn(number);
     if (!drawn.works_with_seeds(kSeedsForChance)) continue;
     SCOPED_TRACE(fmt::format("design {}{}", number, drawn.in_words()));

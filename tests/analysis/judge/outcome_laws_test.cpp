@@ -20,6 +20,7 @@
 #include "scenarios/model/needs.h"
 #include "sim/users/demand.h"
 #include "tests/analysis/judge/drawn_design.h"
+#include "tests/further.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -118,7 +119,7 @@ void expect_stated_chains(const v1::Scenario& design, const v1::Finding& finding
 
 TEST(OutcomeLaws, ChainsAreStatedAndEndAtTheCapabilityOfTheirFinding) {
   std::set<v1::Relation> seen;
-  for (const std::uint64_t seed : drawn_seeds(12)) {
+  for (const std::uint64_t seed : drawn_seeds(usual_or_further(4, 12))) {
     const DrawnDesign drawn(seed);
     SCOPED_TRACE(drawn.in_words());
     const v1::Scenario design = drawn.load_with().scenario;
@@ -165,7 +166,7 @@ v1::Harm harm_at_rest(const v1::SearchReport& report) {
 // The weak points of a failure answer only for the harm that it adds.
 TEST(OutcomeLaws, PerfectWeakPartsLessenTheHarmOfALostPlace) {
   int tried = 0;
-  for (const std::uint64_t seed : drawn_seeds(12)) {
+  for (const std::uint64_t seed : drawn_seeds(usual_or_further(4, 12))) {
     const DrawnDesign drawn(seed);
     SCOPED_TRACE(drawn.in_words());
     v1::Scenario design = drawn.load_with().scenario;
@@ -185,7 +186,7 @@ TEST(OutcomeLaws, PerfectWeakPartsLessenTheHarmOfALostPlace) {
       ++tried;
     }
   }
-  EXPECT_GE(tried, 5);
+  EXPECT_GE(tried, usual_or_further(2, 5));
 }
 
 // A search finds no harm, or says "chance decides", for a failure that lasts kFailureLasts. Other
@@ -227,7 +228,7 @@ TEST(OutcomeLaws, SearchAndRunGiveTheSameOfTheThreeAnswers) {
       "assumptions.x={text: t, about: components-0, topic: placement}",
       "components.components-1.standby={in: places-1}", "about=nothing is assumed"};
   std::set<v1::Answer> seen;
-  for (const std::uint64_t seed : drawn_seeds(12)) {
+  for (const std::uint64_t seed : drawn_seeds(usual_or_further(5, 12))) {
     const DrawnDesign drawn(seed);
     SCOPED_TRACE(drawn.in_words() + kGuesses.at(seed % kGuesses.size()));
     const LoadResult loaded = drawn.load_with({kGuesses.at(seed % kGuesses.size())});
@@ -297,7 +298,7 @@ std::vector<std::string> decisions(const v1::Scenario& design, const v1::SearchR
 
 TEST(OutcomeLaws, RewordingEverySentenceChangesNoDecision) {
   int regressions = 0;
-  for (const std::uint64_t seed : drawn_seeds(4)) {
+  for (const std::uint64_t seed : drawn_seeds(usual_or_further(2, 4))) {
     const DrawnDesign drawn(seed);
     SCOPED_TRACE(drawn.in_words());
     const LoadResult old = drawn.load_with({"components.components-1.backup=1h"});

@@ -14,6 +14,7 @@
 #include "analysis/search/search.h"
 #include "sim/random/stream.h"
 #include "tests/analysis/review.h"
+#include "tests/further.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -170,7 +171,7 @@ users: {people: {rate: 100/s, uses: [use-a, use-b, use-c, use-d]}}
 
 TEST(SearchCoverage, MissesNoSingleFailureThatARunFinds) {
   const char* count = std::getenv("CHOKEPOINT_DESIGNS");
-  const int designs = count == nullptr ? 6 : std::stoi(count);
+  const int designs = count == nullptr ? usual_or_further(3, 6) : std::stoi(count);
   int cleared = 0;
   for (int seed = 1, searched = 0; searched < designs; ++seed) {
     ASSERT_LT(seed, 20 * designs) << "too few drawn designs are valid and healthy";

@@ -10,6 +10,7 @@
 
 #include "sim/random/stream.h"
 #include "tests/analysis/review.h"
+#include "tests/further.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -140,7 +141,8 @@ DrawnParts drawn(std::uint64_t seed) {
 
 TEST(FailureSearch, FindsWhatTryingEverySetFinds) {
   std::size_t sets = 0;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+  const std::uint64_t designs = usual_or_further(15, 40);
+  for (std::uint64_t seed = 1; seed <= designs; ++seed) {
     const DrawnParts design = drawn(seed);
     const auto cuts = design.minimal_cuts(3);
     const v1::SearchReport report =
@@ -148,7 +150,7 @@ TEST(FailureSearch, FindsWhatTryingEverySetFinds) {
     EXPECT_THAT(found(report, "work"), ::testing::UnorderedElementsAreArray(cuts)) << design.text();
     sets += cuts.size();
   }
-  EXPECT_GT(sets, 80U);
+  EXPECT_GT(sets, 2 * designs);
 }
 
 TEST(FailureSearch, FindsTheCutSetsOfPublishedFaultTrees) {

@@ -16,7 +16,7 @@ chokepoint_script_test(Export.HitsWhatWasPlanned export_hits_test.py ${program} 
 chokepoint_script_test(GameDayReview.ConfirmsAnswersAndNamesTheNextGameDay game_day_review_test.py ${program}
   SHARES_RUNS LABELS long)
 chokepoint_script_test(Played.GameDaysAreAsPredictedAndAWrongModelIsFlagged played_test.py ${program} LABELS long)
-chokepoint_script_test(GameDayPlan.PredictsWhatItInjects plan_prediction_test.py ${bin} LABELS long)
+chokepoint_script_test(GameDayPlan.PredictsWhatItInjects plan_prediction_test.py ${bin} SHARES_RUNS LABELS long)
 chokepoint_script_test(GameDayRun.PlaysAndRevertsAfterSignals gameday_run_test.py ${bin}
   LABELS long PROCESSORS 1 COST 100)
 chokepoint_script_test(Observations.AreReplacedByNoSimulation observations_test.py ${bin} Simulations)
@@ -85,7 +85,7 @@ chokepoint_script_test(Shop.MissesAWrongModelAndAdmitsAnUnusedPort ${PROJECT_SOU
   --bin ${bin} --on hosts wrong-model unused-port
   LABELS system slow apt-compose apt-prometheus apt-staging PROCESSORS 2 COST 100)
 chokepoint_script_test(Wiki.FindsTheSizeLimitOfItsSettings wiki_test.py ${bin} OWN_PIDS
-  LABELS system slow apt-wiki PROCESSORS 2 COST 100)
+  LABELS system slow apt-wiki PROCESSORS 4 COST 300)
 chokepoint_script_test(Venue.FailsWithAStaleNodeAsItsOwnClientSees ${PROJECT_SOURCE_DIR}/lab/staging/venue/play.py
   --bin ${bin} stale-node
   LABELS system slow apt-staging PROCESSORS 1 COST 100)

@@ -17,6 +17,7 @@
 #include "gameday/learn/need_fields.h"
 #include "gameday/learn/span.h"
 #include "scenarios/model/calls.h"
+#include "tests/further.h"
 #include "tests/gameday/learn/simulated_staging.h"
 
 namespace chokepoint::controller {
@@ -240,7 +241,7 @@ void check_learning(unsigned first_seed, unsigned count) {
   EXPECT_GT(met, met_as_written);
 }
 
-TEST(Learning, PredictsOtherFaultsOfDrawnDesigns) { check_learning(1, 8); }
+TEST(Learning, PredictsOtherFaultsOfDrawnDesigns) { check_learning(1, usual_or_further(4, 8)); }
 TEST(Learning, PredictsOtherFaultsOfFurtherDesigns) { check_learning(101, 30); }
 
 }  // namespace

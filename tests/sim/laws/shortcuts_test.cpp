@@ -107,11 +107,11 @@ void expect_agreement_with_exact_runs(std::uint64_t first, std::uint64_t count) 
 }
 
 TEST(Shortcuts, TheDefaultRunAgreesWithExactRuns) {
-  expect_agreement_with_exact_runs(first_drawn_outage(), 100);
+  expect_agreement_with_exact_runs(first_drawn_outage(), 50);
 }
 
 TEST(Shortcuts, TheDefaultRunAgreesWithExactRunsInFurtherDraws) {
-  expect_agreement_with_exact_runs(first_drawn_outage() + 100, 500);
+  expect_agreement_with_exact_runs(first_drawn_outage() + 50, 550);
 }
 
 // All but the first narrowly miss their rto.

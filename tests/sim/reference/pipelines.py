@@ -394,7 +394,7 @@ def reference_input(pipeline: Pipeline) -> str:
 
 
 def run(command: list[str], text: str = "") -> Fields:
-    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=600, check=False,
+    done = subprocess.run(command, input=text, capture_output=True, text=True, check=False,
                           env={**os.environ, "CHOKEPOINT_CACHE": "off"})
     if done.returncode not in (0, 1) or not done.stdout:  # 1 is a missed objective
         sys.exit(f"{' '.join(command)}: exit code {done.returncode}\n{done.stderr}")

@@ -7,6 +7,7 @@
 #include <numeric>
 
 #include "sim/random/stream.h"
+#include "tests/further.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -119,7 +120,7 @@ std::vector<std::vector<double>> answers(const std::vector<std::uint64_t>& syste
 // Some systems stand on a knife edge, where exact runs with other seeds differ too. So it is enough
 // to agree with one of them.
 TEST(Overload, TheUsualAnswerIsThatOfExactTraffic) {
-  std::vector<std::uint64_t> wrong(40);
+  std::vector<std::uint64_t> wrong(usual_or_further(15, 40));
   std::iota(wrong.begin(), wrong.end(), 1);
   for (const std::uint64_t seed : {1, 2, 3}) {
     const auto usual = answers(wrong, {});

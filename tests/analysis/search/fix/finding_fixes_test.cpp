@@ -21,6 +21,7 @@
 #include "base/sorted.h"
 #include "tests/analysis/judge/drawn_design.h"
 #include "tests/analysis/review.h"
+#include "tests/further.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -305,7 +306,7 @@ std::set<std::string> components_on_chains(const v1::Scenario& design, const v1:
 
 TEST(FindingFixes, LieOnTheChainsAndLessenTheHarmInDrawnDesigns) {
   int fixes = 0;
-  for (const std::uint64_t seed : drawn_seeds(8)) {
+  for (const std::uint64_t seed : drawn_seeds(usual_or_further(3, 8))) {
     const DrawnDesign drawn(seed);
     const DesignLoader loader = [&](const auto& changes) {
       return scenario_in(drawn.load_with(changes));

@@ -16,6 +16,7 @@
 #include "analysis/search/trial_harms.h"
 #include "scenarios/model/objectives.h"
 #include "tests/analysis/review.h"
+#include "tests/further.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -268,7 +269,8 @@ std::set<std::string> missed_by(const v1::Scenario& design,
 
 TEST(Fix, BreaksNoObjectiveThatHeldInDrawnDesigns) {
   int improved = 0;
-  for (unsigned seed = 1; seed <= 8; ++seed) {
+  const int designs = usual_or_further(2, 8);
+  for (int seed = 1; seed <= designs; ++seed) {
     const std::string text = drawn_design(seed);
     const std::vector<std::string> targets = {"a", "b", "db"};
     const std::set<std::string> before = missed_by(load(text), targets);
@@ -284,7 +286,7 @@ TEST(Fix, BreaksNoObjectiveThatHeldInDrawnDesigns) {
     }
     improved += after.size() < before.size() ? 1 : 0;
   }
-  EXPECT_GE(improved, 4) << "a fix that changes nothing keeps every objective too";
+  EXPECT_GE(improved, designs / 2) << "a fix that changes nothing keeps every objective too";
 }
 
 }  // namespace
