@@ -62,7 +62,7 @@ std::vector<v1::Finding> gray_findings(const v1::Scenario& design, const v1::Fin
     const std::string owner = owner_of(design, failure.name());
     const v1::Candidate crash = owner.empty() ? candidate(kinds::kPlace, failure.name())
                                               : candidate(kinds::kComponent, owner);
-    for (const v1::Candidate& twin : gray_twins(design, crash)) {
+    for (const v1::Candidate& twin : gray_twins(design, {crash})) {
       if (kind_of(twin).state != state) continue;
       v1::Finding& gray = all.emplace_back(finding);
       gray.clear_failures();

@@ -1,6 +1,8 @@
 #include "analysis/design/failures/gray_failures.h"
 
 #include <algorithm>
+#include <set>
+#include <string_view>
 #include <vector>
 
 #include "analysis/design/failures/staged_faults.h"
@@ -33,6 +35,16 @@ bool may_switch_from(const v1::Component& spec, const std::string& alternative) 
   if (!spec.one_of(0).has_share() && !spec.has_shard_size())
     return spec.one_of(0).name() == alternative;
   return std::ranges::contains(spec.one_of(), alternative, &v1::Choice::name);
+}
+
+std::set<std::string> replaceable_alternatives(const v1::Scenario& scenario) {
+  std::set<std::string> names;
+  for (const auto& [name, spec] : scenario.components()) {
+    for (const v1::Choice& choice : spec.one_of()) {
+      if (may_switch_from(spec, choice.name())) names.insert(choice.name());
+    }
+  }
+  return names;
 }
 
 std::vector<std::string> choosers_of(const v1::Scenario& scenario, const std::string& alternative) {
@@ -94,23 +106,27 @@ GrayRole gray_role(const v1::Scenario& scenario, const v1::Candidate& failure) {
   return gray_role(scenario.components().at(owner_of(scenario, failure.name())));
 }
 
-Failures gray_twins(const v1::Scenario& scenario, const v1::Candidate& crash) {
-  const std::string& name = crash.name();
-  if (crash.kind() == kinds::kPlace && is_one_of_several_zones(scenario, name) &&
-      check_limit_in(scenario, name) > 0)
-    return {candidate(kinds::kFailingZone, name), candidate(kinds::kSlowZone, name)};
-  if (crash.kind() != kinds::kComponent) return {};
+Failures gray_twins(const v1::Scenario& scenario, const Failures& crashes) {
+  const std::set<std::string> alternatives = replaceable_alternatives(scenario);
   Failures twins;
-  if (const v1::Component& spec = scenario.components().at(name); can_be_gray(spec)) {
-    twins = {candidate(kinds::kFailingReplica, name + "/0"),
-             candidate(kinds::kSlowReplica, name + "/0")};
-    for (const v1::Standby* one : standbys_of(spec)) {
-      if (one->sync()) twins.push_back(candidate(kinds::kSlowReplica, standby_target(name, *one)));
+  for (const v1::Candidate& crash : crashes) {
+    const std::string& name = crash.name();
+    const auto add = [&](std::string_view failing, std::string_view slow,
+                         const std::string& target) {
+      twins.insert(twins.end(), {candidate(failing, target), candidate(slow, target)});
+    };
+    if (crash.kind() == kinds::kPlace && is_one_of_several_zones(scenario, name) &&
+        check_limit_in(scenario, name) > 0)
+      add(kinds::kFailingZone, kinds::kSlowZone, name);
+    if (crash.kind() != kinds::kComponent) continue;
+    if (const v1::Component& spec = scenario.components().at(name); can_be_gray(spec)) {
+      add(kinds::kFailingReplica, kinds::kSlowReplica, name + "/0");
+      for (const v1::Standby* one : standbys_of(spec)) {
+        if (one->sync())
+          twins.push_back(candidate(kinds::kSlowReplica, standby_target(name, *one)));
+      }
     }
-  }
-  if (!choosers_of(scenario, name).empty()) {
-    twins.push_back(candidate(kinds::kFailingAlternative, name));
-    twins.push_back(candidate(kinds::kSlowAlternative, name));
+    if (alternatives.contains(name)) add(kinds::kFailingAlternative, kinds::kSlowAlternative, name);
   }
   return twins;
 }

@@ -31,9 +31,9 @@ GrayRole gray_role(const v1::Scenario& scenario, const v1::Candidate& failure);
 // That of the first replica.
 GrayRole gray_role(const v1::Component& spec);
 
-// Those of the component or the zone that `crash` takes down. What no check can replace has none,
+// Those of the components or zones that `crashes` take down. What no check can replace has none,
 // because its hang and its errors are tried anyway. Nor has the only zone.
-Failures gray_twins(const v1::Scenario& scenario, const v1::Candidate& crash);
+Failures gray_twins(const v1::Scenario& scenario, const Failures& crashes);
 
 // The components whose health checks it passes, sorted: those that choose an alternative, or else
 // the owner of the target. Not for a zone.

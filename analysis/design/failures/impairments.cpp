@@ -63,10 +63,11 @@ Failures impairments_of(const v1::Scenario& scenario, const Dependencies& depend
       add_liars(scenario, crash.name(), liars);
     }
   }
-  for (const v1::Candidate& crash : crashes) {
-    if (crash.kind() == kinds::kComponent && !dependencies.matters(crash.name())) continue;
-    for (v1::Candidate& twin : gray_twins(scenario, crash)) found.push_back(std::move(twin));
-  }
+  Failures relevant = crashes;
+  std::erase_if(relevant, [&](const v1::Candidate& crash) {
+    return crash.kind() == kinds::kComponent && !dependencies.matters(crash.name());
+  });
+  found.append_range(gray_twins(scenario, relevant));
   const std::set<std::string> counted = behind_guarded_vaults(scenario);
   for (const std::string& name : liars) {
     const std::string owner = owner_of(scenario, name);
