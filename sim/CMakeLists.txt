@@ -20,6 +20,7 @@ target_link_libraries(chokepoint_sim
   PRIVATE chokepoint::statistics PkgConfig::SIMGRID fmt::fmt chokepoint::warnings
   INTERFACE $<LINK_ONLY:chokepoint::traffic>)  # so the training of a profile can link another engine
 chokepoint_quick(chokepoint_sim BUSY)
+target_link_options(chokepoint_sim INTERFACE LINKER:-z,now)  # or each forked run looks up the same symbols again
 
 if(CHOKEPOINT_PGO)
   include(${PROJECT_SOURCE_DIR}/tools/pgo/Training.cmake)
