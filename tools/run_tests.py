@@ -111,6 +111,7 @@ def main() -> int:
                                      allow_abbrev=False)
     parser.add_argument("--build", type=Path, default="build/dev", help="the build folder")
     parser.add_argument("--long", action="store_true", help="the same as ./dev test-long")
+    parser.add_argument("--logs", metavar="NAME", help="another folder for the logs, so that two runs can overlap")
     parser.add_argument("--print-targets", action="store_true", help="only name what must be built first")
     parser.add_argument("--slowest", type=Path, metavar="FILE", help="write the slowest tests to this file")
     mode = parser.add_mutually_exclusive_group()
@@ -126,7 +127,7 @@ def main() -> int:
 
     user = pwd.getpwnam(options.user) if options.user else None
     name = "system" if options.system else f"user-{user.pw_uid if user else os.geteuid()}"
-    folder = make_test_folder(options.build.resolve(), name + ("-long" if options.long else ""))
+    folder = make_test_folder(options.build.resolve(), options.logs or name + ("-long" if options.long else ""))
     if folders:
         arguments += ["-L", f"^({'|'.join(map(str, folders))})(/|$)"]
     if options.long:

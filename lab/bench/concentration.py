@@ -26,9 +26,9 @@ def main() -> None:
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     program = options.build / "bin/chokepoint"
-    size, systems = (10, 2) if options.small else (100, SYSTEMS)
+    size, systems, rate = (10, 2, 2) if options.small else (100, SYSTEMS, 1000)
     with tempfile.TemporaryDirectory() as folder:
-        search = run_once(program, ["search", write_system(folder, size)])
+        search = run_once(program, ["search", write_system(folder, size, rate)])
         table = run_once(program, ["concentration", *(write_small_system(folder, seed) for seed in range(systems))])
     rows = [(f"`search` of {size} components", str(search)),
             (f"`concentration` of {systems} systems of 10 components", f"{table}; {table.seconds / search.seconds:.2f} searches")]

@@ -22,6 +22,7 @@ chokepoint_test_options(
   Structure.IsWhatTheSimulatorDoes
   LABELS draws)
 chokepoint_test_options(
+  Conditions.AHangingOptionalCallHoldsOnlyWithFewRetries
   FailureSearch.FindsWhatTryingEverySetFinds
   FindingFixes.LieOnTheChainsAndLessenTheHarmInDrawnDesigns
   Fix.BreaksNoObjectiveThatHeldInDrawnDesigns

@@ -8,7 +8,8 @@ chokepoint_script_test(Compatibility.ReleasedInterfacesRemain interface_test.py 
 chokepoint_script_test(Compatibility.StoredFieldsKeepTheirNumbers stored_fields_test.py)
 chokepoint_script_test(Compatibility.StoredFilesOpen stored_files_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.DatabasesAndJournalsOpen stored_state_test.py SHARES_RUNS)
-chokepoint_script_test(Compatibility.OldFilesAreUpgraded upgrade_test.py SHARES_RUNS LABELS long)
+chokepoint_script_test(Compatibility.OldFilesAreUpgraded upgrade_test.py SHARES_RUNS
+  IMPORTS ${PROJECT_SOURCE_DIR}/tests/e2e LABELS long further)
 chokepoint_script_test(Compatibility.FilesOfVersion03Open release_0_3_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.FilesOfVersion04Open release_0_4_test.py SHARES_RUNS LABELS long)
 chokepoint_script_test(Compatibility.FilesOfReleasedVersion04Open release_0_4_final_test.py SHARES_RUNS LABELS long)

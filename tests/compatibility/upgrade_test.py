@@ -9,6 +9,7 @@ from pathlib import Path
 
 import yaml
 from fixture import ReleasedFiles, read_json
+from further import only_further, usual_or_further
 
 
 def read_yaml(path):
@@ -37,6 +38,7 @@ class Scenarios(ReleasedFiles):
                 for name in old.get("expect", {}).keys() - judged:
                     self.assertIn(f"expect.{name}: dropped", notes)
 
+    @only_further
     def test_outages_are_those_that_0_1_predicted(self):
         self.assertIn("renamed to 'shop-team'", self.call("upgrade every-kind.yaml --out new.yaml").stdout)
         expected = read_json("0.1/every-kind-outages.json")
@@ -83,7 +85,7 @@ class Scenarios(ReleasedFiles):
         for name in ["every-kind.yaml", "every-axis.yaml", "0.1/deployments/mini-exchange-edge.yaml",
                      "0.1/library/gamedays/rebuild.yaml", "0.1/search.json", "0.1/run/record.json", "0.1/plan.json"]:
             original = json.dumps(read_json(name) if name.endswith(".json") else read_yaml(name))
-            for number in range(20):
+            for number in range(usual_or_further(6, 20)):
                 tree = json.loads(original)
                 parent, key = draws.choice(list(slots(tree)))
                 parent[key] = draws.choice([None, {}, [], "", "store", 0, "0s", [[]], {"a": 1}])

@@ -175,6 +175,7 @@ class Library(Pages):
         told = {one["variant"]: one["amount"] for one in designs if not one["has_other_faults"]}
         self.assertEqual(told[best_on(report)], min(told.values()))
 
+    @only_further
     def test_a_variant_does_not_get_the_matrix_of_the_base(self) -> None:
         self.assertEqual(self.page("many-venues", "--variant", "second-cloud")["concentrations"], [])
 

@@ -5,6 +5,7 @@ import re
 import unittest
 
 from day_workspace import VENDOR, DayWorkspace, database, service
+from further import usual_or_further
 
 PARTS = [VENDOR, VENDOR | {"service": "stripe/payments"}, VENDOR | {"service": "aws/s3"}, {"type": "rpc"}, database(),
          {"type": "cdn", "hits": "0%"}, {"type": "dns"}, {"type": "certificate"}, {"type": "config"}, {"called": False},
@@ -21,7 +22,7 @@ def guarded(keys, quorum):
 class Targets(DayWorkspace):
     def test_whatever_stops_users_in_a_search_is_hit_or_named(self):
         parts = random.Random(1).sample(PARTS, len(PARTS))
-        for first in range(0, len(parts), 4):
+        for first in range(0, len(parts), 4)[::usual_or_further(2, 1)]:
             components = {f"part-{number}": spec for number, spec in enumerate(parts[first:first + 4])}
             self.write("drawn.yaml", service({"variants": {"twin": {"about": "Two designs get the harm of each target."}}},
                                              **components))

@@ -5,6 +5,7 @@ import os
 import unittest
 from unittest import mock
 
+from further import only_further
 from workspace import Workspace
 
 ZONES = ["a", "b", "c"]
@@ -48,6 +49,7 @@ class FastSearch(Workspace):
         self.assertEqual([block.count("\n  fix ") for block in alone], [1, 1, 1])
         self.assertEqual(findings("--sarif", "all.sarif"), alone)
 
+    @only_further
     def test_the_gate_against_a_stored_result(self):
         (self.folder / "old.json").write_text(self.search(*SINGLES))
         gate = ("--max-failures", "1", "--baseline", "old.json")

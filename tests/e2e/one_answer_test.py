@@ -10,6 +10,7 @@ import re
 import unittest
 from xml.etree import ElementTree
 
+from further import usual_or_further
 from workspace import Workspace
 
 FIRST_SEED = int(os.environ.get("CHOKEPOINT_DRAWN", "0"))
@@ -97,7 +98,7 @@ class OneAnswer(Workspace):
         self.assertEqual(page["design_tables"][0]["days"][0]["cells"][0]["status_text"], WORDS[answer])
 
     def test_all_outputs_agree(self):
-        for seed in range(FIRST_SEED, FIRST_SEED + 3 * len(HARMS)):
+        for seed in range(FIRST_SEED, FIRST_SEED + usual_or_further(2, 3) * len(HARMS)):
             design, fails, objective = drawn_design(seed)
             self.write("design.yaml", design)
             for check in self.check_runs, self.check_tables, self.check_story_year_and_page:

@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from further import only_further
 from workspace import Workspace
 
 LABELS = {"app": "web"}
@@ -125,6 +126,7 @@ class Kubernetes(Workspace):
         done = self.chokepoint("export", "shop.yaml", "--as", "chaos-mesh")
         self.assertIn("kubectl rollout restart", done.stdout + done.stderr)
 
+    @only_further
     def test_estimates_agree_with_runs(self):
         for name, (changed, event, _, _) in HARMFUL.items():
             with self.subTest(name):

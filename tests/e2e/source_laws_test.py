@@ -16,6 +16,7 @@ from pathlib import Path
 
 import yaml
 
+from further import only_further
 from small_repositories import AUTH_GROUP, CLOUD, SHOP, SOUND_CLOUD
 from workspace import Workspace
 
@@ -85,6 +86,7 @@ class Laws(Workspace):
             points += sum(int(item.split()[0]) if " " in item else 1 for item in re.split(", | and ", rest))
         return points, "Unknown:" in done.stdout, bool(found[1])
 
+    @only_further
     def test_a_hidden_address_takes_no_point_off_the_screen(self):
         tried = 0
         for name, draft in self.repositories():
@@ -102,6 +104,7 @@ class Laws(Workspace):
                         self.assertLessEqual(after[2], is_clear)
         self.assertGreater(tried, 10)
 
+    @only_further
     def test_an_unreadable_file_is_an_error_or_a_gap(self):
         tried = 0
         for name, draft in self.repositories():

@@ -6,6 +6,7 @@ import shlex
 import unittest
 from pathlib import Path
 
+from further import only_further
 from workspace import Workspace
 
 ROOT = Path(__file__).parents[2]
@@ -305,6 +306,7 @@ class Switches(Stories):
         self.assertIn("did you mean 'zones'?", self.refusal("run", "may-2026", "--variant", "zone"))
         self.assertIn("base+SWITCH", self.refusal("run", "may-2026", "--set", "switches.log.title=x"))
 
+    @only_further
     def test_each_incident_has_switches_that_matter_and_no_review(self):
         for file in INCIDENTS:
             with self.subTest(file.name):

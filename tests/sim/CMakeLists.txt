@@ -12,7 +12,6 @@ chokepoint_test_options(
   CommonCause.FourOfFiveFallOneByOne
   CommonCause.TwoOfFiveFallOneByOne
   KOfN.ThreeOfFiveAtNinetyPercent
-  Library.TheSameSeedGivesTheSameBytesOnAnyNumberOfWorkers
   Overload.TheUsualAnswerIsThatOfExactTraffic
   ReusedProcess.GivesTheBytesOfANewOneInEveryCase
   SingleReplicas.PacketsAgreeWithSingleRequests
@@ -25,10 +24,10 @@ chokepoint_test_options(
 # CI keeps the unused components of draw 11: their zone is lost while a computed cache fills.
 chokepoint_test_options(*InFurtherDraws Drawn/Equivalence.*/[3-9] Drawn/Equivalence.*/1[02-9] Drawn/Equivalence.[A-T]*/11
   Drawn/Messages.*/[4-9] Drawn/Messages.*/[1-3][0-9] Cases.EachGetsTheRightAnswerWithAnotherSeed
-  Library.EveryPredictionIsMissedWhenItsMechanismIsChanged
+  Library.EveryPredictionIsMissedWhenItsMechanismIsChanged Library.TheSameSeedGivesTheSameBytesOnAnyNumberOfWorkers
   LABELS extended)
 chokepoint_test_options(Cases.NeedlessUpdatesChangeNothing Overload.TheUsualAnswerIsThatOfExactTraffic drawn_test.cpp
-  LABELS further)
+  ReusedProcess.GivesTheBytesOfANewOneInEveryCase LABELS further)
 chokepoint_test_options(
   ColdCache.EndsALongOverloadWhenExactTrafficDoes
   Engine/AtEachPace.WhereAdvanceStopsChangesNothing/Exact

@@ -5,10 +5,13 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <ranges>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "sim/in_children.h"
+#include "tests/further.h"
 #include "tests/paths.h"
 #include "tests/sim/simulate.h"
 
@@ -34,7 +37,9 @@ Result<std::string> last_of_reused(const std::vector<Job>& jobs) {
 // The cases cover every feature, so each is also taken apart, with its actors still waiting.
 TEST(ReusedProcess, GivesTheBytesOfANewOneInEveryCase) {
   int reused = 0;
-  for (const auto& file : std::filesystem::directory_iterator(source_path("tests/sim/cases"))) {
+  const int stride = usual_or_further(4, 1);
+  const std::filesystem::directory_iterator cases(source_path("tests/sim/cases"));
+  for (const auto& file : std::set(begin(cases), end(cases)) | std::views::stride(stride)) {
     const Job job{load_scenario(file.path()).scenario, {.seed = 2}};
     const Job abandoned{job.scenario, {.seed = 1, .stop = {.most_work = .02}}};
     const Result<std::string> bytes = last_of_reused({abandoned, job});
@@ -45,7 +50,7 @@ TEST(ReusedProcess, GivesTheBytesOfANewOneInEveryCase) {
     ++reused;
     EXPECT_TRUE(*bytes == run_forked({job}, 1).front()->SerializeAsString()) << file.path();
   }
-  EXPECT_GT(reused, 250);
+  EXPECT_GT(reused, 250 / stride);
 }
 
 TEST(ReusedProcess, EndsAtOtherPlacesAndAtACopyOfData) {

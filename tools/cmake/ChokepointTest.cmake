@@ -13,7 +13,7 @@
 #   system    needs root or servers; ./dev test-system runs it
 #   long      needs over about 3 s of processor time, a browser, Jupyter or a linter; ./dev test-long runs it
 #   draws     checks a law on many designs, and only computes, so CI runs it while other tests wait; implies `long`
-#   extended  further draws of such a law, which CI leaves out; implies `long`
+#   extended  further draws of such a law, or large designs, which CI leaves out; implies `long`
 #   further   has further draws or designs, which it runs only as the extended test NAME.Further; see tests/further.h
 #   root      checks more as root, so ./dev test-system runs it too. A C++ test that calls geteuid gets it by itself.
 #   may-skip  can lack a privilege, so ./dev test-system runs it, unless it has passed in this build without root. The
@@ -33,7 +33,7 @@ function(parse_test_options)
   set(labels ${ARG_LABELS})
   if(draws IN_LIST labels OR extended IN_LIST labels)
     list(APPEND labels long)
-    set(ARG_TIMEOUT 3600)  # they may get only idle time
+    set(ARG_TIMEOUT 5400)  # they may get only idle time
   endif()
   if(ARG_TIMEOUT AND CHOKEPOINT_SANITIZE)
     math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 10")

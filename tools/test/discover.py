@@ -68,7 +68,7 @@ def ctest_lines(test: Test, program: Path, checkout: Path, rules: list[Rule]) ->
     if can_skip(checkout / test.file):
         properties.append("LABELS root" if asks_for_user(test, checkout) else "LABELS may-skip")
     versions = {test.name: ""}
-    if "LABELS further" in " ".join(properties):
+    if "further" in " ".join(properties).split():
         versions[f"{test.name}.Further"] = " LABELS extended LABELS long TIMEOUT 3600 ENVIRONMENT CHOKEPOINT_FURTHER=1"
     for name, more in versions.items():
         yield f"add_test([=[{name}]=] [=[{TIMER}]=] [=[{name}]=] [=[{program}]=] [=[--gtest_filter={test.name}]=])\n"

@@ -6,10 +6,10 @@ endfunction()
 foreach(name IN ITEMS crypto export faults flaws gate glossary commands import repository-review json run servers simulator sweeps troubleshooting year)
   page_test(docs/reference/${name}.md SHARES_RUNS)
 endforeach()
-foreach(name IN ITEMS
-    guides/architects guides/repositories guides/students reference/compare reference/report reference/search)
+foreach(name IN ITEMS guides/repositories guides/students reference/compare reference/report reference/search)
   page_test(docs/${name}.md SHARES_RUNS LABELS long)
 endforeach()
+page_test(docs/guides/architects.md SHARES_RUNS LABELS extended)  # it reviews the largest design several times
 page_test(README.md SHARES_RUNS LABELS long)
 page_test(agents/README.md LABELS root PROCESSORS 1)
 chokepoint_script_test(Docs.ShowHowGameDaysAreSetUp page_test.py ${bin}

@@ -22,12 +22,12 @@ chokepoint_script_test(Review.SaysWhatRunReproducesForTheLibrary witnesses.py ${
 chokepoint_script_test(Conditions.AgreeWithCompleteDesigns hide_and_seek.py ${program} 1 2 LABELS draws)
 chokepoint_script_test(Conditions.AgreeWithFurtherCompleteDesigns hide_and_seek.py ${program} 3 10 LABELS extended)
 
-chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOne fast_and_exhaustive.py ${program} 1 1
+chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOne fast_and_exhaustive.py ${program} 1 0
   ${CMAKE_CURRENT_SOURCE_DIR}/tight_shop.yaml LABELS draws COST 100)
-chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOneInFurtherDraws fast_and_exhaustive.py ${program} 2 3
+chokepoint_script_test(FastSearch.AgreesWithTheExhaustiveOneInFurtherDraws fast_and_exhaustive.py ${program} 1 4
   ${PROJECT_SOURCE_DIR}/lab/bench/designs/clinic.yaml LABELS extended)  # so costly that its JSON is abridged too
 
-chokepoint_script_test(Laws.EachCommandGivesOneVerdict one_verdict_test.py SHARES_RUNS LABELS draws)
+chokepoint_script_test(Laws.EachCommandGivesOneVerdict one_verdict_test.py SHARES_RUNS LABELS draws further)
 chokepoint_script_test(Laws.TheBetterDesignStaysTheSame choice_laws.py ${program} 0 2 LABELS draws)
 chokepoint_script_test(Laws.TheBetterDesignStaysTheSameInFurtherDraws choice_laws.py ${program} 2 18 LABELS extended)
 chokepoint_script_test(Laws.ALimitIsThatOfTryingEveryValue limit_laws.py ${program} 0 4 LABELS draws)

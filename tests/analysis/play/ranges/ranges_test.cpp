@@ -1,7 +1,9 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -9,6 +11,7 @@
 #include "analysis/search/review/event_table.h"
 #include "analysis/search/search.h"
 #include "tests/analysis/review.h"
+#include "tests/further.h"
 #include "tests/sim/simulate.h"
 
 namespace chokepoint::sim {
@@ -65,9 +68,10 @@ TEST(Conditions, ALostZoneAsksForTheTimeoutOfWhatRunsOnlyThere) {
 // Three attempts of 5 s outlast the users' patience, and one does not.
 TEST(Conditions, AHangingOptionalCallHoldsOnlyWithFewRetries) {
   const std::string web = "web: {in: [a, b, c], needs: {tips: {optional: true, timeout: 5s";
-  for (const auto& [event, tips] :
-       {std::pair("dependency", "{type: external}"), std::pair("zone", "{in: a, replicas: 1}"),
-        std::pair("network", "{in: a, standby: {in: b, takes: 10min}}")}) {
+  const std::array cases = {std::pair("dependency", "{type: external}"),
+                            std::pair("zone", "{in: a, replicas: 1}"),
+                            std::pair("network", "{in: a, standby: {in: b, takes: 10min}}")};
+  for (const auto& [event, tips] : cases | std::views::take(usual_or_further(1, 3))) {
     const std::string rest = std::string("}}}, tips: ") + tips;
     EXPECT_LT(condition_on(row_with_ranges(event, web + rest), "web.needs.tips.retries").at_most(),
               2);
