@@ -15,6 +15,6 @@ foreach(file IN LISTS pages_tests)
 endforeach()
 set_property(TEST Pages.firefox Pages.remote APPEND PROPERTY LABELS long apt-firefox)
 set_property(TEST Pages.remote APPEND PROPERTY LABELS apt-remote)
-chokepoint_script_test(Pages.studio_gestures studio_gestures.mjs LABELS draws further)
+chokepoint_script_test(Pages.studio_gestures studio_gestures.mjs LABELS long further)  # its server needs more than idle time
 set_property(TEST Pages.site APPEND PROPERTY LABELS apt-python apt-site)
 set_property(TEST Pages.captions APPEND PROPERTY LABELS long)

@@ -53,6 +53,11 @@ class RunTests(unittest.TestCase):
                                          add_test(Two /bin/sh -c "echo 250 Two >> $CHOKEPOINT_TEST_TIMES")""")
         self.assertRegex(output, r"used 7 s of processor time.*\n.*over 3 s:\n +4.5 s  One\n\n")
 
+    def test_a_second_run_can_keep_its_logs_apart(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.run_tests("--long", "--logs", "laws", folder=folder)
+        self.assertEqual([path.parent.name for path in folder.glob("test-runs/*/junit.xml")], ["laws"])
+
     def test_writes_the_slowest_tests(self):
         file = Path(self.enterContext(tempfile.TemporaryDirectory()), "slowest")
         self.run_tests("--slowest", file, tests="""add_test(Busy /bin/sh -c "echo 450 Busy >> $CHOKEPOINT_TEST_TIMES")""")
