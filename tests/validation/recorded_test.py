@@ -45,6 +45,7 @@ class Predictions(unittest.TestCase):
     cases = dict(list(CASES.items())[::usual_or_further(4, 1)]) | {"restart-loop": CASES["restart-loop"]}
 
     def test_only_the_known_figures_miss(self):
+        self.assertLessEqual(set(KNOWN_MISSES), set(CASES))
         for name, case in self.cases.items():
             with self.subTest(name):
                 misses = figures.misses(predict(os.environ["CHOKEPOINT"], case), case.measured())

@@ -37,7 +37,7 @@ chokepoint_script_test(Laws.CompareConfirmsRemediesInFurtherDraws remedy_laws.py
 chokepoint_script_test(Laws.TheYearlySumMatchesClosedForms register_laws.py ${program} 0 3 LABELS draws)
 chokepoint_script_test(Laws.TheYearlySumMatchesClosedFormsInFurtherDraws register_laws.py ${program} 3 27 LABELS extended)
 chokepoint_script_test(Laws.AllFormatsStateTheSameResult screen_laws.py SHARES_RUNS LABELS draws further)
-chokepoint_script_test(Laws.HoldsIsNoLuck luck.py ${program} 0 3 LABELS draws)
+chokepoint_script_test(Laws.HoldsIsNoLuck luck.py ${program} 0 5 LABELS draws)
 chokepoint_script_test(Laws.HoldsIsNoLuckInFurtherDraws luck.py ${program} 100 100 LABELS extended)
 chokepoint_script_test(Conditions.HoldWhenTheyAreFollowed followed_conditions.py ${program} 0 1 LABELS draws)
 chokepoint_script_test(Conditions.HoldWhenTheyAreFollowedInFurtherDraws followed_conditions.py ${program} 1 12 LABELS extended)
