@@ -113,10 +113,10 @@ class OneVerdict(Workspace):
         self.check(stated_floor, [HOLDS], ["outage", "zone"])
 
     def test_a_peak_beyond_the_horizon(self):
-        self.check(peak_beyond_horizon, usual_or_further([HOLDS], [HOLDS, FAILS]), ["zone"])
+        self.check(peak_beyond_horizon, usual_or_further([FAILS], [HOLDS, FAILS]), ["zone"])
 
     def test_a_long_fault(self):
-        self.check(long_fault, usual_or_further([HOLDS], [HOLDS, FAILS]), ["year", "fault"])
+        self.check(long_fault, usual_or_further([FAILS], [HOLDS, FAILS]), ["year", "fault"])
 
     def test_only_funds(self):
         self.check(only_funds, [HOLDS, FAILS])

@@ -52,6 +52,14 @@ function(parse_test_options)
   return(PROPAGATE labels properties others)
 endfunction()
 
+# What a test NAME.Further adds to the labels and properties of NAME.
+block(PROPAGATE further_labels further_properties)
+  parse_test_options(LABELS extended)
+  set(further_labels ${labels})
+  set(further_properties ${properties})
+endblock()
+set(further_environment CHOKEPOINT_FURTHER=1)
+
 # chokepoint_test_program(LIBRARY...): builds FOLDER_tests from each *_test.cpp in and below the calling folder.
 # Each TEST becomes one ctest, and so one process.
 function(chokepoint_test_program)
@@ -64,9 +72,12 @@ function(chokepoint_test_program)
 
   set(stem ${CMAKE_CURRENT_BINARY_DIR}/${target})
   file(GENERATE OUTPUT ${stem}.rules CONTENT "$<TARGET_PROPERTY:${target},TEST_RULES>")
+  list(TRANSFORM further_labels PREPEND "LABELS " OUTPUT_VARIABLE labels)
+  string(JOIN " " further ${labels} ${further_properties} ENVIRONMENT ${further_environment})
   add_custom_command(
     OUTPUT ${stem}.cmake
     COMMAND ${SYSTEM_PYTHON} ${test_tools}/discover.py ${PROJECT_SOURCE_DIR} $<TARGET_FILE:${target}> ${stem}.rules ${stem}.cmake
+            --further ${further}
     DEPENDS ${target} ${stem}.rules ${test_tools}/discover.py
     COMMENT "Listing the tests of ${target}"
     VERBATIM)
@@ -135,9 +146,9 @@ function(chokepoint_script_test name file)
   endif()
   foreach(test IN LISTS tests)
     if(NOT test STREQUAL name)
-      list(APPEND labels extended long)
-      list(APPEND environment CHOKEPOINT_FURTHER=1)
-      list(APPEND properties TIMEOUT 3600)
+      list(APPEND labels ${further_labels})
+      list(APPEND environment ${further_environment})
+      list(APPEND properties ${further_properties})
     endif()
     add_test(NAME ${test} COMMAND ${test_tools}/timed.sh ${test} ${interpreter} ${file} ${others})
     set_tests_properties(${test} PROPERTIES LABELS "${labels}" ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77 ${properties})

@@ -62,14 +62,14 @@ def asks_for_user(test: Test, checkout: Path) -> bool:
     return any("geteuid" in line for line in body)
 
 
-def ctest_lines(test: Test, program: Path, checkout: Path, rules: list[Rule]) -> Iterator[str]:
+def ctest_lines(test: Test, program: Path, checkout: Path, rules: list[Rule], further: str) -> Iterator[str]:
     properties = [f"LABELS {test.file.parent}", r"SKIP_REGULAR_EXPRESSION [=[\[  SKIPPED \]]=]",
                   *(rule.properties for rule in rules if test.matches(rule.pattern))]
     if can_skip(checkout / test.file):
         properties.append("LABELS root" if asks_for_user(test, checkout) else "LABELS may-skip")
     versions = {test.name: ""}
     if "further" in " ".join(properties).split():
-        versions[f"{test.name}.Further"] = " LABELS extended LABELS long TIMEOUT 3600 ENVIRONMENT CHOKEPOINT_FURTHER=1"
+        versions[f"{test.name}.Further"] = f" {further}"
     for name, more in versions.items():
         yield f"add_test([=[{name}]=] [=[{TIMER}]=] [=[{name}]=] [=[{program}]=] [=[--gtest_filter={test.name}]=])\n"
         yield f"set_tests_properties([=[{name}]=] PROPERTIES {' '.join(properties)}{more})\n"
@@ -81,13 +81,14 @@ def main() -> None:
     parser.add_argument("program", type=Path)
     parser.add_argument("rules", type=Path, help="each line has a pattern, and the properties of the tests that it matches")
     parser.add_argument("output", type=Path)
+    parser.add_argument("--further", default="", help="the properties that a test NAME.Further adds")
     options = parser.parse_args()
     rules = [Rule(*line.split(" ", 1)) for line in options.rules.read_text(encoding="utf-8").splitlines()]
     tests = list_tests(options.program, options.checkout)
     for rule in rules:
         if not any(test.matches(rule.pattern) for test in tests):
             sys.exit(f"'{rule.pattern}' matches no test or file in {options.program.name}; fix the pattern in CMakeLists.txt")
-    lines = [line for test in tests for line in ctest_lines(test, options.program, options.checkout, rules)]
+    lines = [line for test in tests for line in ctest_lines(test, options.program, options.checkout, rules, options.further)]
     options.output.write_text("".join(lines), encoding="utf-8")
 
 
