@@ -14,6 +14,7 @@
 #include "scenarios/model/origins.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/readable.h"
+#include "scenarios/model/scheduling.h"
 #include "scenarios/model/standbys.h"
 
 namespace chokepoint::sim {
@@ -73,8 +74,8 @@ void add_scheduling(const v1::Component& spec, ProtectionList& list) {
                          covers_all_replicas(spec.rollout().max_unavailable(), spec);
   list.add_either(protections::kStrategy, !stops_all, "a rolling release",
                   "a release that stops all replicas at once");
-  list.add_either(protections::kReadiness, !rules.has_readiness() || rules.readiness(),
-                  "a readiness check", "no readiness check");
+  list.add_either(protections::kReadiness, waits_for_readiness(spec), "a readiness check",
+                  "no readiness check");
   if (count_copies(spec) < 2) return;
   list.add_either(
       protections::kBudget,

@@ -95,15 +95,15 @@ void add_pod_rules(const Component& component, Part& part) {
 
 // Whether a store can keep its data there. An anonymous volume is lost with `docker compose down`.
 bool keeps_data(const manifests::Mount& mount) {
-  static const RE2 file_name(R"(\.[A-Za-z]+/?$)");
+  static const RE2 file_or_exports(R"((\.[A-Za-z]+|/mysql-files)/?$)");
   static const RE2 kafka_log("(kafka|kraft[a-z-]*)-logs");  // Kafka's data, despite the name
   const bool is_for_other_files =
-      RE2::PartialMatch(mount.target, file_name) ||
-      words::has_word(mount.target,
-                      {"etc", "conf", "config", "certs", "ssl", "secrets", "scripts", "run", "tmp",
-                       "log", "logs", "backup", "backups", "dumps", "files"});
-  return !mount.source.empty() &&
-         (!is_for_other_files || RE2::PartialMatch(mount.target, kafka_log));
+      RE2::PartialMatch(mount.target, file_or_exports) ||
+      words::has_word(mount.target, {"etc", "conf", "config", "certs", "ssl", "secrets", "scripts",
+                                     "run", "tmp", "log", "logs", "backup", "backups", "dumps"});
+  const bool is_kafka_data =
+      RE2::PartialMatch(mount.target, kafka_log) && !mount.target.starts_with("/var/log/");
+  return !mount.source.empty() && (!is_for_other_files || is_kafka_data);
 }
 
 Level volume_level(const manifests::ComposeService& service) {

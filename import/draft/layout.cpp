@@ -45,7 +45,7 @@ KeyedNodes entries_of(const chokepoint::Node& node) {
 }
 
 bool has_anchor_or_alias(std::string code) {
-  static const RE2 quoted(R"((^|[:,\[{-])\s*("(\\.|[^"\\])*"|'(''|[^'])*'))");
+  static const RE2 quoted(R"((^\s*|[\[{,]\s*|["']:|[:-]\s+)("(\\.|[^"\\])*"|'(''|[^'])*'))");
   static const RE2 anchor_or_alias(R"((^|[\s\[{,])[&*]\S)");
   RE2::GlobalReplace(&code, quoted, "\\1");
   return RE2::PartialMatch(code, anchor_or_alias);

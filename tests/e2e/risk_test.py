@@ -90,6 +90,16 @@ class BriefSlowdown(Workspace):
             record = json.loads(self.chokepoint("run", "shop.yaml", "--fault", "brief slowdown:api", "--json").stdout)
             self.assertEqual(record["judgement"]["answer"], answer)
 
+    def test_its_errors_count_against_the_rto(self):
+        self.write("shop.yaml", {
+            "scenario": "shop",
+            "components": {"web": {"replicas": 3, "needs": {"api": {"calls": "40%", "timeout": "1s", "retries": 9}}},
+                           "api": {"replicas": 2, "capacity": "30/s", "queue_limit": 2}},
+            "capabilities": {"buy": {"needs": "web", "slo": {"target": "99%", "rto": "5s"}}},
+            "users": {"people": {"rate": "50/s", "uses": "buy"}}})
+        record = json.loads(self.chokepoint("run", "shop.yaml", "--fault", "brief slowdown:api", "--json").stdout)
+        self.assertEqual(record["judgement"]["answer"], "ANSWER_FAILS")
+
 
 class Standby(Workspace):
     def test_a_standby_that_would_run_out_of_memory_too_does_not_hold(self):

@@ -297,7 +297,8 @@ class Folders(FileGate):
 
     def test_the_data_of_a_store_is_told_from_its_other_folders(self):
         for image, data, other in (("mysql", "/var/lib/mysql", "/var/lib/mysql-files"),
-                                   ("apache/kafka", "/tmp/kraft-combined-logs", "/var/log/kafka")):
+                                   ("apache/kafka", "/tmp/kraft-combined-logs", "/var/log/kafka-logs"),
+                                   ("minio/minio", "/data/files", "/certs")):
             store = COMPOSE + f'  db: {{image: {image}, volumes: ["data:{data}", "./other:{other}"]}}\n'
             self.edited({"compose.yaml": store}, 1, f'"data:{data}", ', "")
             self.edited({"compose.yaml": store}, 0, f', "./other:{other}"', "")

@@ -133,6 +133,14 @@ TEST(ImportAgain, DoubtsAnOutdatedValueThatAnAliasShares) {
   EXPECT_THAT(update(corrected, later).text, Not(HasSubstr("unread")));
 }
 
+TEST(ImportAgain, FindsAnAnchorBetweenApostrophes) {
+  const std::string shared =
+      "  db: {title: mid-'90s, type: database, standby: &s {in: b}, needs: disk, about: Bob's}\n"
+      "  other: {standby: *s}\n";
+  EXPECT_THAT(update(rewritten(shared), database({{{"needs", "disk"}, "{}"}})).text,
+              HasSubstr(shared));
+}
+
 TEST(ImportAgain, KnowsADraft) {
   EXPECT_TRUE(is_draft(update("", draft("5ms")).text));
   EXPECT_FALSE(is_draft("scenario: shop\n"));

@@ -14,6 +14,7 @@
 #include "analysis/design/failures/redundancy.h"
 #include "analysis/design/failures/slowdowns.h"
 #include "analysis/design/failures/staged_faults.h"
+#include "analysis/design/failures/target_kinds.h"
 #include "scenarios/model/placement.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/scheduling.h"
@@ -53,12 +54,7 @@ Targets distinct_replicas(const TargetSite& site) {
 }
 
 // Without a described rollout, a bad version is the crash of all replicas.
-Targets if_rolled_out(const TargetSite& site) {
-  const v1::Rollout& rollout = site.spec.rollout();
-  return itself_if(mean_of(rollout.over()) > 0 || rollout.has_every() || rollout.has_canary() ||
-                       rollout.keeps_old(),
-                   site);
-}
+Targets if_rolled_out(const TargetSite& site) { return itself_if(is_rolled_out(site.spec), site); }
 
 bool has_scheduled_replicas(const v1::Component& spec) {
   return spec.replicas().least() > 0 && is_scheduled(spec);

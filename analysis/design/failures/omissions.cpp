@@ -17,7 +17,8 @@ std::vector<std::string> omitted_faults(const v1::Scenario& scenario) {
   const auto is_cooled = [](const auto& entry) { return entry.second.has_cooling(); };
   // Elsewhere, such a release is the crash of all replicas, which is tried.
   const auto is_service_with_standby = [](const auto& entry) {
-    return entry.second.has_standby() && main_kind_of(entry.second) == TargetKind::service;
+    return entry.second.has_standby() && !is_rolled_out(entry.second) &&
+           main_kind_of(entry.second) == TargetKind::service;
   };
   std::vector<std::string> words = {"errors in only some answers", "one broken connection",
                                     "the loss of a share of the replicas"};

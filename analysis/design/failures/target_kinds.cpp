@@ -7,6 +7,7 @@
 #include "scenarios/model/caches.h"
 #include "scenarios/model/replicas.h"
 #include "scenarios/model/stored_data.h"
+#include "sim/random/stream.h"
 
 namespace chokepoint::sim {
 namespace {
@@ -53,6 +54,12 @@ bool describes_its_deploys(const v1::Component& spec) {
   const v1::Rollout& rollout = spec.rollout();
   return spec.has_scheduling() || rollout.has_every() || rollout.has_max_unavailable() ||
          rollout.has_max_surge();
+}
+
+bool is_rolled_out(const v1::Component& spec) {
+  const v1::Rollout& rollout = spec.rollout();
+  return mean_of(rollout.over()) > 0 || rollout.has_every() || rollout.has_canary() ||
+         rollout.keeps_old();
 }
 
 std::optional<TargetKind> main_kind_of(const v1::Component& spec) {

@@ -19,6 +19,9 @@ bool hides_its_servers(const v1::Component& spec);
 // It states `scheduling`, or the pace or the interval of its releases.
 bool describes_its_deploys(const v1::Component& spec);
 
+// Whether its `rollout` says how a bad version spreads.
+bool is_rolled_out(const v1::Component& spec);
+
 // Absent for what only groups others, such as a choice or a council, and for a managed load
 // balancer or gateway.
 std::optional<TargetKind> main_kind_of(const v1::Component& spec);

@@ -175,15 +175,17 @@ TEST(LateAnswers, MakeDuplicatesIfOnlyUsersLackAKey) {
       kSlowPayments, kChanceOfSlowPayments);
 }
 
-TEST(LateAnswers, CountWhereTheCallerDeniesAKeyForAllItsCallsButNotWhereItAddsOne) {
+TEST(LateAnswers, CountOnlyAtVendorsWhereTheCallerHasAKeyForAllItsCalls) {
   const auto with_key = [](const std::string& key) {
     return load(
         "scenario: shop\ncapabilities: {buy: web}\ncomponents:\n  catalog: {}\n"
-        "  web: {needs: catalog, retries: {attempts: 2, idempotency_key: " +
+        "  payment: {type: external}\n"
+        "  web: {needs: [catalog, payment], retries: {attempts: 2, idempotency_key: " +
         key + "}}\n");
   };
   EXPECT_TRUE(must_run_calls_once(with_key("false"), "catalog"));
   EXPECT_FALSE(must_run_calls_once(with_key("true"), "catalog"));
+  EXPECT_TRUE(must_run_calls_once(with_key("true"), "payment"));
 }
 
 TEST(LateAnswers, MakeNoneOtherwise) {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "analysis/design/failures/events.h"
+#include "analysis/design/failures/omissions.h"
 #include "analysis/play/words/titles.h"
 #include "analysis/search/search.h"
 #include "tests/sim/simulate.h"
@@ -107,6 +108,11 @@ capabilities: {buy: web}
   for (const v1::Candidate& one : report->candidates()) EXPECT_NE(one.kind(), kinds::kBadVersion);
   EXPECT_THAT(report->caveats(),
               testing::Contains(testing::HasSubstr("a bad release without a 'rollout'")));
+
+  v1::Scenario rolled_out = design;
+  (*rolled_out.mutable_components())["web"].mutable_rollout()->set_every(86400);
+  EXPECT_THAT(omitted_faults(rolled_out),
+              testing::Not(testing::Contains(testing::HasSubstr("a bad release"))));
 }
 
 }  // namespace
