@@ -59,28 +59,13 @@ def check_archive(options):
     assert smallest.stat().st_size <= MAX_ARCHIVE_BYTES, f"{smallest} has {smallest.stat().st_size} bytes"
 
 
-def copy_system_headers(root):
-    """Many files include these, so the host's ccache only hits with the host's version of them."""
-    packages = ["linux-libc-dev", "libc6-dev", "libssl-dev"]
-    root.install(" ".join(packages))
-    for path in output("dpkg-query", "--listfiles", *packages).splitlines():
-        if path.startswith("/usr/include/") and Path(path).is_file() and (root / path).is_file():
-            shutil.copy2(path, root / path)
-
-
-def clone_into(root, host_cache=False):
+def clone_into(root):
     """Clones the last commit as the user, and returns the folder."""
     clone = Path("/srv/chokepoint")
     root.environment["CCACHE_DIR"] = "/var/cache/ccache"
-    if host_cache:
-        clone = PROJECT  # precompiled headers contain their paths
-        copy_system_headers(root)
-        root.ccache = output("ccache", "--get-config", "cache_dir").strip()
-        root.environment |= {"CCACHE_READONLY": "1", "CCACHE_NOSTATS": "1", "CCACHE_TEMPDIR": "/tmp/ccache"}
-    else:
-        root.ccache = FOLDER / "ccache"
-        root.ccache.mkdir(exist_ok=True)
-        os.chown(root.ccache, USER_ID, USER_ID)
+    root.ccache = FOLDER / "ccache"
+    root.ccache.mkdir(exist_ok=True)
+    os.chown(root.ccache, USER_ID, USER_ID)
     for folder in (root / clone, root / "srv/origin.git"):
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir(parents=True)
@@ -126,7 +111,7 @@ def check_readme(name, suite, commands, options):
     root.install_toolchain()
     (root / "etc/sudoers.d/tester").write_text(
         f'Defaults env_keep += "http_proxy https_proxy no_proxy"\n{USER} ALL=(ALL) NOPASSWD: ALL\n')
-    clone = clone_into(root, options.host_cache)
+    clone = clone_into(root)
     for command in options.commands or commands:
         start = time.monotonic()
         root.run(f"cd {shlex.quote(str(clone))}; {command}")
@@ -144,7 +129,6 @@ def main():
     parser.add_argument("--archive", type=lambda path: Path(path).resolve(),
                         help="instead of the one in build/packages; its other format must lie beside it")
     parser.add_argument("--quick", action="store_true", help="debian12, debian13: build without optimization")
-    parser.add_argument("--host-cache", action="store_true", help="readme: read this host's ccache")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="debian12, debian13: compilers at a time")
     parser.add_argument("--keep", action="store_true", help="keep the packages that the last run installed")
     parser.add_argument("--command", dest="commands", action="append", help="readme: run this instead; can be repeated")
