@@ -13,7 +13,7 @@ from host import KEYRING, PROJECT, apt_settings, output, release, say  # noqa: E
 
 FOLDER = PROJECT / "build/portability"
 USER, USER_ID = "tester", 1000
-TOOLCHAIN = "/opt/toolchain"
+GCC, TOOLCHAIN = "/opt/gcc", "/opt/toolchain"
 CERTIFICATES = "/etc/host-certificates.pem"
 
 
@@ -84,13 +84,13 @@ class Root:
 
     def install_toolchain(self):
         """GCC, CMake and Node.js from conda-forge, as docs/guides/install.md shows. The host needs micromamba."""
-        self.install("libc6-dev")
-        if not (self / TOOLCHAIN).exists():
-            output("micromamba", "create", "--yes", "--quiet", "--prefix", self / TOOLCHAIN, "--relocate-prefix", TOOLCHAIN,
-                   "--channel", "conda-forge", "gxx=16", "cmake=4.4", "nodejs=26")
+        for prefix, packages in {GCC: ["gxx_impl_linux-64=16"], TOOLCHAIN: ["cmake=4.4", "nodejs=26"]}.items():
+            if not (self / prefix).exists():
+                output("micromamba", "create", "--yes", "--quiet", "--prefix", self / prefix, "--relocate-prefix", prefix,
+                       "--channel", "conda-forge", *packages)
         self.run(f"ln -sf {TOOLCHAIN}/bin/{{cmake,cpack,ctest,node,npm}} /usr/local/bin", as_root=True)
         compiler = self / "usr/local/bin/g++"
-        compiler.write_text(f'#!/bin/sh\nexec {TOOLCHAIN}/bin/g++ --sysroot=/ "$@"\n')
+        compiler.write_text(f'#!/bin/sh\nexec {GCC}/bin/x86_64-conda-linux-gnu-g++ --sysroot=/ "$@"\n')
         compiler.chmod(0o755)
 
     def install(self, packages):

@@ -29,6 +29,19 @@ function(query_package package result)
   set(${result} ${answer} PARENT_SCOPE)
 endfunction()
 
+# A compiler that has another Abseil beside it, as in a conda environment with Node.js, would fail only at the last link.
+if(NOT CHOKEPOINT_ABSEIL_LINKS)
+  query_package(absl_time abseil_flags --cflags)
+  query_package(absl_time abseil_libraries --libs)
+  try_compile(CHOKEPOINT_ABSEIL_LINKS
+    SOURCE_FROM_CONTENT abseil.cpp "#include <absl/time/clock.h>\nint main() { absl::Now(); }"
+    COMPILE_DEFINITIONS ${abseil_flags} LINK_LIBRARIES ${abseil_libraries})
+  if(NOT CHOKEPOINT_ABSEIL_LINKS)
+    message(FATAL_ERROR "${CMAKE_CXX_COMPILER} cannot link gRPC's Abseil, probably because it finds the headers of another "
+                        "version. Install the compiler in a folder of its own, as docs/guides/install.md shows.")
+  endif()
+endif()
+
 if(NOT CHOKEPOINT_STATIC_LIBRARIES)
   target_link_libraries(chokepoint_yaml INTERFACE PkgConfig::LIBYAML)
   query_package(grpc++ grpc_includes --variable=includedir)
