@@ -44,8 +44,7 @@ bool suffers_more(const v1::CapabilityHarm& one, const v1::Harm& other, const Ha
 
 bool is_mostly_outage(const v1::CapabilityHarm& harm) {
   // Shards may fail in turn. Then the outage of each user is what breaks the rto.
-  const bool breaks_rto = harm.outage_s() > (harm.has_rto_s() ? harm.rto_s() : kDefaultRto);
-  const double share = breaks_rto && !harm.until_repaired() ? 1 : users_hit(harm);
+  const double share = exceeds_rto(harm) && !harm.until_repaired() ? 1 : users_hit(harm);
   return !harm.only_for_good() && harm.outage_s() > 0 &&
          2 * harm.outage_s() * share >= harm.lost_s();
 }
@@ -56,9 +55,13 @@ bool is_harmful(const v1::Harm& harm) {
          harm.blocks_drain();
 }
 
+bool exceeds_rto(const v1::CapabilityHarm& harm) {
+  return harm.outage_s() > (harm.has_rto_s() ? harm.rto_s() : kDefaultRto);
+}
+
 bool misses_rto_by_errors(const v1::CapabilityHarm& harm) {
   return harm.has_rto_s() && !harm.until_repaired() && !harm.only_for_good() &&
-         harm.outage_s() <= harm.rto_s() && harm.lost_s() > harm.rto_s();
+         !exceeds_rto(harm) && harm.lost_s() > harm.rto_s();
 }
 
 bool is_only_waiting(const v1::CapabilityHarm& harm) {

@@ -53,6 +53,9 @@ std::string short_list(std::vector<std::string> names, std::size_t most = 3);
 // The same with as many names as fit into `width` bytes. Empty if none does.
 std::string fitting_list(const std::vector<std::string>& names, std::size_t width);
 
+// Its longest outage is longer than its rto, or than the default if it states none.
+bool exceeds_rto(const v1::CapabilityHarm& harm);
+
 // Its longest outage meets the stated rto, but too many requests fail in all.
 bool misses_rto_by_errors(const v1::CapabilityHarm& harm);
 

@@ -103,7 +103,7 @@ std::string how_it_misses(const v1::CapabilityHarm& harm, std::string_view objec
     return findings::reading(harm.p95_s(), v1::UNIT_DURATION) + " during the faults";
   if (objective != "rto" || !(harm.has_rto_s() || harm.only_for_good())) return "";
   if (harm.until_repaired() || harm.only_for_good()) return "no recovery without a repair";
-  if (harm.outage_s() > harm.rto_s()) return "an outage of " + findings::length_of(harm.outage_s());
+  if (exceeds_rto(harm)) return "an outage of " + findings::length_of(harm.outage_s());
   if (harm.loses_users()) return "users leave for good";
   return "failed requests equal to an outage of " + findings::length_of(harm.lost_s());
 }

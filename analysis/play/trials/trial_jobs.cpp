@@ -191,7 +191,7 @@ v1::SearchRun TrialRunner::judge(const Trial& trial, const Job& job,
   // A brief slowdown only tests the recovery and a stated `rto`. No design could avoid its own slow
   // answers.
   const auto misses_rto = [](const v1::CapabilityHarm& one) {
-    return (one.has_rto_s() && one.outage_s() > one.rto_s()) || misses_rto_by_errors(one);
+    return (one.has_rto_s() && exceeds_rto(one)) || misses_rto_by_errors(one);
   };
   const bool has_passed =
       std::ranges::contains(trial.failures, kinds::kBriefSlowdown, &v1::Candidate::kind) &&
