@@ -146,12 +146,17 @@ class SeenDrafts {
     } else if (arguments_.folder != InitArguments().folder) {
       flags += " --setup " + shell_quoted(arguments_.folder);
     }
+    bool hides_secret = false;
+    const auto add_flag = [&](std::string_view name, const std::string& value) {
+      const std::string shown = mask_secrets(value);
+      hides_secret |= shown != value;
+      flags += fmt::format(" --{} {}", name, shell_quoted(shown));
+    };
     if (!std::ranges::contains(written_, kControllerFile)) {
-      for (const std::string& probe : arguments_.probes)
-        flags += " --probe " + shell_quoted(mask_secrets(probe));
+      for (const std::string& probe : arguments_.probes) add_flag("probe", probe);
       for (const ProbeFlag& flag : kProbeFlags) {
         for (const std::string& text : arguments_.probe_details.*flag.values)
-          flags += fmt::format(" --{} {}", flag.name, shell_quoted(mask_secrets(text)));
+          add_flag(flag.name, text);
       }
     }
     return fmt::format(
@@ -164,7 +169,7 @@ class SeenDrafts {
         kept_.empty() ? "" : fmt::format("; kept {}", fmt::join(kept_, ", ")),
         controller::kSeenScenarioFile, shell_quoted(path(controller::kSeenScenarioFile)),
         shell_quoted(path(controller::kFirstDaysFile)), flags,
-        flags.contains("***") ? "The asterisks hide what may be a secret. Type it again.\n" : "");
+        hides_secret ? "The asterisks hide what may be a secret. Type it again.\n" : "");
   }
 
  private:
