@@ -8,7 +8,8 @@
 
 namespace chokepoint::sim::traffic {
 
-inline constexpr double kFlatQueue = .005;                     // growth for each request that comes
+inline constexpr double kSameCount = .05;   // a smaller share of a count is negligible
+inline constexpr double kFlatQueue = .005;  // growth for each request that comes
 inline constexpr std::uint64_t kBudgetForFigures = 1'000'000;  // events since the last upset
 
 // By how many requests a stable queue varies, with packets of this size.
