@@ -1,8 +1,10 @@
 // The protections of Kubernetes workloads and Compose services.
+#include <fmt/format.h>
 #include <re2/re2.h>
 
 #include <algorithm>
 #include <charconv>
+#include <functional>
 #include <limits>
 #include <set>
 #include <utility>
@@ -106,10 +108,25 @@ bool keeps_data(const manifests::Mount& mount) {
   return !mount.source.empty() && (!is_for_other_files || is_kafka_data);
 }
 
+// Whether images usually keep their data there, as in /data/db or /var/lib/mysql.
+bool is_usual_data_folder(const std::string& path) {
+  static const RE2 usual("(?i)data|-logs|^/(var/lib|var/opt|bitnami)/[^/]+/?$");
+  return RE2::PartialMatch(path, usual);
+}
+
+// The mounts that most likely hold the data of a store. Each of them counts, so that one for
+// imports or plug-ins cannot hide the loss of another.
 Level volume_level(const manifests::ComposeService& service) {
-  Level level = flag_level(std::ranges::any_of(manifests::mounts_of(service.spec), keeps_data));
-  level.failure = "A new container starts without its data.";
-  return level;
+  constexpr double kUsualWeight = 100;  // more than all mounts elsewhere
+  std::vector<std::string> folders;
+  for (const manifests::Mount& mount : manifests::mounts_of(service.spec)) {
+    if (keeps_data(mount)) folders.push_back(mount.target);
+  }
+  const bool has_usual = std::ranges::any_of(folders, is_usual_data_folder);
+  if (has_usual) std::erase_if(folders, std::not_fn(is_usual_data_folder));
+  return {.value = static_cast<double>(folders.size()) * (has_usual ? kUsualWeight : 1),
+          .text = folders.empty() ? "none" : fmt::format("{}", fmt::join(folders, ", ")),
+          .failure = "A new container starts without its data."};
 }
 
 // `project` is null for a cluster.

@@ -298,10 +298,18 @@ class Folders(FileGate):
     def test_the_data_of_a_store_is_told_from_its_other_folders(self):
         for image, data, other in (("mysql", "/var/lib/mysql", "/var/lib/mysql-files"),
                                    ("apache/kafka", "/tmp/kraft-combined-logs", "/var/log/kafka-logs"),
-                                   ("minio/minio", "/data/files", "/certs")):
+                                   ("minio/minio", "/data/files", "/certs"),
+                                   ("postgres", "/var/lib/postgresql/data", "/import"),
+                                   ("clickhouse/clickhouse-server", "/var/lib/clickhouse", "/var/lib/clickhouse/user_files")):
             store = COMPOSE + f'  db: {{image: {image}, volumes: ["data:{data}", "./other:{other}"]}}\n'
             self.edited({"compose.yaml": store}, 1, f'"data:{data}", ', "")
             self.edited({"compose.yaml": store}, 0, f', "./other:{other}"', "")
+
+    def test_a_mount_that_looks_like_data_hides_no_lost_volume(self):
+        for data, other in (("/var/lib/postgresql/data", "/seed-data"), ("/srv/pg", "/import")):
+            store = COMPOSE + f'  db: {{image: postgres, volumes: ["data:{data}", "./other:{other}"]}}\n'
+            self.edited({"compose.yaml": store}, 1, f'"data:{data}", ', "")
+            self.assertIn(data, self.comment)
 
     def test_a_new_part_on_a_known_node_is_no_new_weakness(self):
         self.simulate_fully()
