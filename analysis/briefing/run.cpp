@@ -209,9 +209,11 @@ class RunNarrator {
         stores.insert(one.subject());
     }
     add_part(section, "data of", {plain(sim::short_list({stores.begin(), stores.end()}))});
-    if (const auto calls = record_.judgement().ledger().duplicated_writes(); calls > 0)
+    if (const auto calls = record_.judgement().ledger().duplicated_writes(); calls > 0) {
       add_part(section, "duplicates",
-               {plain(grouped_digits(calls) + (calls == 1 ? " call" : " calls"))});
+               {plain(grouped_digits(calls) + (calls == 1 ? " call" : " calls")),
+                plain("to avoid: idempotent: true, or a key on every retry, also a user's")});
+    }
   }
 
   Section facts() const {

@@ -118,6 +118,13 @@ class Register(Workspace):
         self.assertRegex(said, r"duplicate execution +about [\d.]+ ?(million|,\d{3})")
         self.assertRegex(said, r"vendor-hangs: pay .* one provider")
 
+    def test_a_run_with_duplicates_says_how_to_avoid_them(self):
+        self.design(web={"timeout": "1s", "retries": {"attempts": 2}, "needs": "pay"}, pay={"idempotent": False})
+        command = ("run", "shop.yaml", "--fault", "{slow: pay, by: 3s, for: 20s}")
+        self.assertRegex(self.chokepoint(*command).stdout, r"duplicates +[\d,]+ calls\s+to avoid: idempotent: true")
+        for remedy in ("pay.idempotent", "web.retries.idempotency_key"):
+            self.assertNotIn("duplicate", self.chokepoint(*command, "--set", f"components.{remedy}=true").stdout)
+
     def test_the_last_line_names_a_target_only_if_that_is_missed(self):
         self.design()
         for every, missed in ("1y", "an availability target"), ("9y", "an objective of the file"):
