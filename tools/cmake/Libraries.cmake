@@ -35,10 +35,11 @@ if(NOT CHOKEPOINT_ABSEIL_LINKS)
   query_package(absl_time abseil_libraries --libs)
   try_compile(CHOKEPOINT_ABSEIL_LINKS
     SOURCE_FROM_CONTENT abseil.cpp "#include <absl/time/clock.h>\nint main() { absl::Now(); }"
-    COMPILE_DEFINITIONS ${abseil_flags} LINK_LIBRARIES ${abseil_libraries})
+    COMPILE_DEFINITIONS ${abseil_flags} LINK_LIBRARIES ${abseil_libraries} OUTPUT_VARIABLE abseil_output)
   if(NOT CHOKEPOINT_ABSEIL_LINKS)
     message(FATAL_ERROR "${CMAKE_CXX_COMPILER} cannot link gRPC's Abseil, probably because it finds the headers of another "
-                        "version. Install the compiler in a folder of its own, as docs/guides/install.md shows.")
+                        "version. Install the compiler in a folder of its own, as docs/guides/install.md shows.\n"
+                        "${abseil_output}")
   endif()
 endif()
 
