@@ -119,11 +119,13 @@ class Register(Workspace):
         self.assertRegex(said, r"vendor-hangs: pay .* one provider")
 
     def test_a_run_with_duplicates_says_how_to_avoid_them(self):
-        self.design(web={"timeout": "1s", "retries": {"attempts": 2}, "needs": "pay"}, pay={"idempotent": False})
-        command = ("run", "shop.yaml", "--fault", "{slow: pay, by: 3s, for: 20s}")
-        self.assertRegex(self.chokepoint(*command).stdout, r"duplicates +[\d,]+ calls\s+to avoid: idempotent: true")
+        self.scenario(components={"web": {"timeout": "1s", "retries": {"attempts": 2}, "needs": "pay"},
+                                  "pay": {"idempotent": False}},
+                      capabilities={"buy": "web"}, users={"people": {"rate": "10/s", "uses": "buy"}},
+                      faults={"late": {"at": "1min", "for": "20s", "slow": "pay", "by": "3s"}})
+        self.assertRegex(self.chokepoint("run", "shop.yaml").stdout, r"duplicates +[\d,]+ calls\s+to avoid: idempotent: true")
         for remedy in ("pay.idempotent", "web.retries.idempotency_key"):
-            self.assertNotIn("duplicate", self.chokepoint(*command, "--set", f"components.{remedy}=true").stdout)
+            self.assertIn(": holds", self.chokepoint("run", "shop.yaml", "--set", f"components.{remedy}=true").stdout)
 
     def test_the_last_line_names_a_target_only_if_that_is_missed(self):
         self.design()
