@@ -30,7 +30,9 @@ bool Engine::State::OwnQueues::may_fill_a_replica(std::size_t group) const {
   const auto may_fill = [&](double busy, double slots, double variation) {
     const double peaks = peakedness(share, spec.least_connections ? 0 : variation);
     // Work of a fixed length ends in the order of the turns, so the next replica is free first.
-    if (variation <= 0 && share < 1 && !has_short_line(group)) return false;
+    // Turns do not spread each priority evenly, though.
+    if (variation <= 0 && share < 1 && station_.rank_count == 0 && !has_short_line(group))
+      return false;
     return busy + deviations * std::sqrt(peaks * busy) + peaks > slots;
   };
   double inside = 0;

@@ -153,6 +153,23 @@ TEST_P(OwnQueues, KeepEveryRequestWhileTheLoadAndTheReplicasChange) {
 INSTANTIATE_TEST_SUITE_P(Paces, OwnQueues, testing::Values(Pace::exact, Pace::leaps, Pace::packets),
                          [](const auto& info) { return name_of(info.param); });
 
+// An urgent request waits for its own replica, even if another is about to be free.
+TEST(OwnQueuesWithPriorities, WaitAsInAnExactRunAlsoWithFixedWork) {
+  constexpr Service kService{
+      .replicas = 4, .threads = 1, .backlog = 1000, .load = .9, .is_random = false};
+  const auto urgent_wait = [&](Pace pace) {
+    Model model = model_of(kService);
+    model.stations[0].prioritizes = true;
+    model.flows.push_back({.name = "urgent", .patience = 100 * kService.work, .priority = 1});
+    Engine engine(at(pace, std::move(model)), Streams(1, 0));
+    engine.set_status(0, with_replicas(4, 4));
+    for (const FlowId flow : {0U, 1U}) engine.set_rate(flow, kService.rate() / 2);
+    engine.advance(100'000 / kService.rate());
+    return engine.flow(1).response_times.mean() - kService.work;
+  };
+  EXPECT_NEAR(urgent_wait(Pace::leaps) / urgent_wait(Pace::exact), 1, .1);
+}
+
 // Round robin fills the replicas' token buckets in step, so one bucket of their total size does.
 TEST(PooledRateLimit, RefusesAsMuchAsOneBucketForEachReplica) {
   constexpr std::size_t kReplicas = 6;
