@@ -38,6 +38,27 @@ replaced_by:
   google_storage_bucket: name|location
   azurerm_*_flexible_server|azurerm_storage_account|azurerm_cosmosdb_account: name|location|resourcegroupname
 
+# Where the images of a product of scenarios/products.yaml keep their data by default.
+data_folders:
+  cassandra: /var/lib/cassandra|/var/lib/cassandra/data|/var/lib/scylla|/bitnami*
+  clickhouse: /var/lib/clickhouse|/bitnami*
+  cockroach: /cockroach/cockroach-data
+  couchdb: /opt/couchdb/data|/bitnami*
+  elasticsearch: /usr/share/*search/data|/bitnami*
+  influxdb: /var/lib/influxdb*|/bitnami*
+  kafka: /var/lib/kafka*|/var/lib/redpanda*|/tmp/*-logs|/bitnami*
+  meilisearch: /meili_data
+  minio: /data*|/export*|/bitnami*
+  mongo: /data|/data/db|/bitnami*
+  mssql: /var/opt/mssql|/var/opt/mssql/data
+  mysql: /var/lib/mysql|/bitnami*
+  neo4j: /data|/bitnami*
+  postgres: /var/lib/postgresql|/var/lib/postgresql/data*|/var/lib/postgresql/*/docker|/home/postgres/pgdata*|/bitnami*
+  qdrant: /qdrant/storage
+  rabbitmq: /var/lib/rabbitmq|/var/lib/rabbitmq/mnesia*|/var/lib/lavinmq|/bitnami*
+  redis: /data|/bitnami*
+  zookeeper: /data|/var/lib/zookeeper*|/bitnami*
+
 # Beside numbers, true and false, a patch shows only these values.
 keywords: "RollingUpdate|Recreate|OnDelete|DoNotSchedule|ScheduleAnyway|Enabled|Disabled|Suspended|ELB|EC2|REGIONAL|ZONAL|BASIC|STANDARD_HA|\
   ZoneRedundant|SameZone|LRS|ZRS|GRS|GZRS|RAGRS|RAGZRS|MIGRATE|TERMINATE|SINGLE_INSTANCE|ACTIVE_STANDBY_MULTI_AZ|always|unless-stopped|no"

@@ -1,15 +1,15 @@
 // The protections of Kubernetes workloads and Compose services.
-#include <fmt/format.h>
 #include <re2/re2.h>
 
 #include <algorithm>
 #include <charconv>
-#include <functional>
 #include <limits>
 #include <set>
 #include <utility>
 
 #include "import/changes/parts.h"
+#include "import/changes/settings.h"
+#include "import/cloud/pattern.h"
 #include "import/manifests/compose.h"
 #include "import/manifests/gateways.h"
 #include "import/manifests/kubernetes.h"
@@ -108,25 +108,27 @@ bool keeps_data(const manifests::Mount& mount) {
   return !mount.source.empty() && (!is_for_other_files || is_kafka_data);
 }
 
-// Whether images usually keep their data there, as in /data/db or /var/lib/mysql.
-bool is_usual_data_folder(const std::string& path) {
-  static const RE2 usual("(?i)data|-logs|^/(var/lib|var/opt|bitnami)/[^/]+/?$");
-  return RE2::PartialMatch(path, usual);
+// Whether the images of a well-known product keep their data there, or its settings point there.
+bool is_data_folder(const std::string& folder, const std::string& product, const Json& service) {
+  const std::string usual = text(at(settings_table("data_folders"), product));
+  if (usual.empty()) return false;
+  const Json settings = Json::array({at(service, "command"), at(service, "environment")});
+  return cloud::matches(usual, folder) ||
+         RE2::PartialMatch(settings.dump(), R"([" =])" + RE2::QuoteMeta(folder) + R"([" /])");
 }
 
-// The mounts that most likely hold the data of a store. Each of them counts, so that one for
-// imports or plug-ins cannot hide the loss of another.
-Level volume_level(const manifests::ComposeService& service) {
-  constexpr double kUsualWeight = 100;  // more than all mounts elsewhere
-  std::vector<std::string> folders;
+// A mount at the data folder ranks above others, so that one for imports cannot hide its loss.
+Level volume_level(const manifests::ComposeService& service, const std::string& product) {
+  Level level{.text = "none", .failure = "A new container starts without its data."};
   for (const manifests::Mount& mount : manifests::mounts_of(service.spec)) {
-    if (keeps_data(mount)) folders.push_back(mount.target);
+    if (!keeps_data(mount)) continue;
+    const std::string folder = mount.target.substr(0, mount.target.find_last_not_of('/') + 1);
+    const double value = is_data_folder(folder, product, service.spec) ? 2 : 1;
+    if (value <= level.value) continue;
+    level.value = value;
+    level.text = folder;
   }
-  const bool has_usual = std::ranges::any_of(folders, is_usual_data_folder);
-  if (has_usual) std::erase_if(folders, std::not_fn(is_usual_data_folder));
-  return {.value = static_cast<double>(folders.size()) * (has_usual ? kUsualWeight : 1),
-          .text = folders.empty() ? "none" : fmt::format("{}", fmt::join(folders, ", ")),
-          .failure = "A new container starts without its data."};
+  return level;
 }
 
 // `project` is null for a cluster.
@@ -151,7 +153,8 @@ void add_workloads(const Facts& facts, const manifests::ComposeProject* project,
     if (component.origin.type.starts_with("kubernetes/") && !component.runtime.pods.empty())
       add_pod_rules(component, part);
     if (project != nullptr && part.is_store && project->services.contains(written))
-      part.protections["volume"] = volume_level(project->services.at(written));
+      part.protections["volume"] =
+          volume_level(project->services.at(written), component.runtime.product);
     parts.push_back(std::move(part));
   }
 }

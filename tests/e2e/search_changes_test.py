@@ -299,17 +299,20 @@ class Folders(FileGate):
         for image, data, other in (("mysql", "/var/lib/mysql", "/var/lib/mysql-files"),
                                    ("apache/kafka", "/tmp/kraft-combined-logs", "/var/log/kafka-logs"),
                                    ("minio/minio", "/data/files", "/certs"),
-                                   ("postgres", "/var/lib/postgresql/data", "/import"),
+                                   ("postgres", "/var/lib/postgresql/18/docker", "/seed-data"),
+                                   ("rabbitmq", "/var/lib/rabbitmq/mnesia", "/data"),
                                    ("clickhouse/clickhouse-server", "/var/lib/clickhouse", "/var/lib/clickhouse/user_files")):
             store = COMPOSE + f'  db: {{image: {image}, volumes: ["data:{data}", "./other:{other}"]}}\n'
             self.edited({"compose.yaml": store}, 1, f'"data:{data}", ', "")
             self.edited({"compose.yaml": store}, 0, f', "./other:{other}"', "")
 
-    def test_a_mount_that_looks_like_data_hides_no_lost_volume(self):
-        for data, other in (("/var/lib/postgresql/data", "/seed-data"), ("/srv/pg", "/import")):
-            store = COMPOSE + f'  db: {{image: postgres, volumes: ["data:{data}", "./other:{other}"]}}\n'
-            self.edited({"compose.yaml": store}, 1, f'"data:{data}", ', "")
-            self.assertIn(data, self.comment)
+    def test_a_store_may_move_its_volume_to_another_data_folder(self):
+        old = 'volumes: ["data:/var/lib/postgresql/data/"]'
+        files = {"compose.yaml": COMPOSE + f"  db: {{image: postgres, {old}}}\n"}
+        self.edited(files, 0, old, 'volumes: ["data:/var/lib/postgresql"]')
+        self.edited(files, 0, old, 'volumes: ["data:/srv/pg"], environment: [PGDATA=/srv/pg/main]')
+        self.edited(files, 1, old, 'volumes: ["data:/srv/pg"]')
+        self.assertIn("/var/lib/postgresql/data → /srv/pg", self.comment)
 
     def test_a_new_part_on_a_known_node_is_no_new_weakness(self):
         self.simulate_fully()
