@@ -73,7 +73,7 @@ const char* missed_objective(const v1::Harm& harm) {
     return std::ranges::any_of(harm.capabilities(), is_missed);
   };
   if (harm.lost_money() > 0) return "loses funds";
-  if (has([](const auto& one) { return one.has_rto_s() || one.outage_s() > kDefaultRto; }))
+  if (has([](const auto& one) { return one.has_rto_s() || exceeds_rto(one); }))
     return "misses its rto";
   if (has(&v1::CapabilityHarm::is_too_slow)) return "misses its p95";
   return harm.lost_writes_s() > 0 ? "misses its rpo" : "misses its objectives";

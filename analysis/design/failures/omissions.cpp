@@ -31,7 +31,7 @@ std::vector<std::string> omitted_faults(const v1::Scenario& scenario) {
   if (!names.of(Kind::software).empty())
     words.emplace_back("other faults of software than a crash");
   if (std::ranges::any_of(scenario.components(), is_service_with_standby))
-    words.emplace_back("a bad release of a service with a standby");
+    words.emplace_back("a bad release of a service with a standby and no paced 'rollout'");
   words.insert(words.end(), {"a hang that passes health checks", "other lengths of delay",
                              "a whole component that is slow, but faster than its timeouts"});
   return words;
