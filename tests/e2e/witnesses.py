@@ -19,6 +19,7 @@ import yaml
 UNITS = {"ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400}
 TIME = r"(?:[\d.]+ (?:ms|s|min|h|d)\b ?)+"
 FAILURE_SECONDS = 1800
+FULL_SCREEN = 35  # lines
 
 
 def drawn_design(seed):
@@ -101,7 +102,10 @@ class Review:
             if re.search(subject, kept):
                 claims.append(name not in harmed)
             if re.search(subject, missed) or re.search(rf"; also ([^;]* )?{re.escape(name)}(?![\w-])", missed):
-                claims.append(name in harmed)
+                # "still FAILS" goes on with what the change has cured.
+                figures = re.search(rf"; {re.escape(name)} down ({TIME})\(limit ({TIME})\)", missed)
+                is_cured = seconds(figures[1]) < seconds(figures[2]) if figures else f"; {name} within its limit" in missed
+                claims.append((name in harmed) != is_cured)
             said = " ".join(re.findall(subject, missed + kept))
             for time in re.findall(rf"down (?:just )?(?:over )?({TIME})", said):
                 claims.append(reads_as(own.get("outage_s", outage), time) and outage > 0)
@@ -149,7 +153,7 @@ class Review:
         self.expect("half", any(0 < old and 2 * new <= old for new, old in pairs), reason["change"])
 
     def check(self):
-        self.expect("screen", self.screen.count("\n") <= 35 and "…" not in self.screen, "it is too long, or cuts a sentence")
+        self.expect("screen", self.screen.count("\n") <= FULL_SCREEN and "…" not in self.screen, "it is too long, or cuts a sentence")
         for finding in self.listed:
             heading = rf"{finding['number']}\. (FAILS|unknown) {re.escape(finding['summary'])}"
             self.expect("list", re.search(heading, self.flat), f"JSON differs: {finding['summary']}")
@@ -160,8 +164,10 @@ class Review:
         return self.faults
 
     def check_explanation(self, before):
-        command = re.search(r"^  replay[\w ]*?  +chokepoint (.*)", self.screen, re.M).group(1)
-        self.expect("command", shlex.split(command) == ["run", self.file, "--finding", self.listed[0]["id"]], command)
+        if command := re.search(r"^  replay[\w ]*?  +chokepoint (.*)", self.screen, re.M):
+            self.expect("command", shlex.split(command[1]) == ["run", self.file, "--finding", self.listed[0]["id"]], command[1])
+        else:
+            self.expect("command", self.screen.count("\n") >= FULL_SCREEN, "the replay is missing although it has room")
         for reason in self.explained["reasons"]:
             self.check_reason(reason, before)
         remedies = self.explained.get("fix", {}).get("remedies", [])
