@@ -153,7 +153,8 @@ class Review:
         self.expect("half", any(0 < old and 2 * new <= old for new, old in pairs), reason["change"])
 
     def check(self):
-        self.expect("screen", self.screen.count("\n") <= FULL_SCREEN and "…" not in self.screen, "it is too long, or cuts a sentence")
+        self.expect("screen", self.screen.count("\n") <= FULL_SCREEN and "…" not in self.screen,
+                    "it is too long, or cuts a sentence")
         for finding in self.listed:
             heading = rf"{finding['number']}\. (FAILS|unknown) {re.escape(finding['summary'])}"
             self.expect("list", re.search(heading, self.flat), f"JSON differs: {finding['summary']}")
