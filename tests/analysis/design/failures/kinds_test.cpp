@@ -107,7 +107,8 @@ capabilities: {buy: web}
   ASSERT_TRUE(report);
   for (const v1::Candidate& one : report->candidates()) EXPECT_NE(one.kind(), kinds::kBadVersion);
   EXPECT_THAT(report->caveats(),
-              testing::Contains(testing::HasSubstr("a bad release of a service")));
+              testing::Contains(testing::HasSubstr(
+                  "a bad release of a service with a standby and no paced 'rollout'")));
 
   v1::Scenario rolled_out = design;
   (*rolled_out.mutable_components())["web"].mutable_rollout()->set_every(86400);
